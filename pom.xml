@@ -16,7 +16,7 @@
     <module>services/encoding</module>
     <module>services/audit</module>
     <module>services/messaging</module>
-    <module>services/simulator</module>
+    <module>lab/simulator</module>
     <module>services/guard</module>
     <module>services/heartbeat</module>
     <module>services/quorum</module>
