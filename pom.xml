@@ -18,12 +18,15 @@
     <module>services/messaging</module>
     <module>lab/simulator</module>
     <module>services/guard</module>
+    <module>services/cluster</module>
+    <module>services/view</module>
     <module>services/heartbeat</module>
     <module>services/quorum</module>
     <module>services/replication</module>
     <module>services/recovery</module>
     <module>services/node</module>
     <module>services/cli</module>
+    <module>lab/commands</module>
     <module>infra/debian</module>
     <module>e2e-tests</module>
   </modules>
@@ -86,7 +89,10 @@
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-recovery</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency>

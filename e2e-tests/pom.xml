@@ -13,7 +13,7 @@
   <description>Real processes of a whole cluster: killed, silenced, frozen, cut off and restarted.</description>
 
   <dependencies>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cli</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId></dependency>
     <dependency>
       <!-- A real schema registry to start and to kill. -->
       <groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId><version>${project.version}</version>

@@ -11,18 +11,19 @@
   <artifactId>holdfast-debian</artifactId>
   <packaging>pom</packaging>
   <name>Holdfast: Debian package</name>
-  <description>All of Holdfast as one package: command line, unit for a node, documentation. Built without Debian's tools.</description>
+  <description>The packages: holdfast, with command line, unit and manual, and holdfast-lab. Built without Debian's tools.</description>
 
   <properties>
     <jdeb.skip>false</jdeb.skip>
     <!-- Of the toolchain. -->
     <jlink>jlink</jlink>
     <runtime>${project.build.directory}/runtime</runtime>
+    <laboratory>holdfast-lab-*,holdfast-simulator-*</laboratory>
   </properties>
 
   <dependencies>
     <!-- So that its folder of libraries is there. -->
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cli</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId></dependency>
   </dependencies>
 
   <build>
@@ -39,8 +40,8 @@
               <src>${project.basedir}/../../services/cli/target/lib</src>
               <type>directory</type>
               <includes>*.jar</includes>
-              <!-- What a build of an earlier release may have left there. -->
-              <excludes>rocksdbjni-*,flink-*</excludes>
+              <!-- Also what a build of an earlier release may have left there. -->
+              <excludes>${laboratory},rocksdbjni-*,flink-*</excludes>
               <mapper><type>perm</type><prefix>/usr/lib/holdfast/lib</prefix></mapper>
             </data>
             <data>
@@ -81,6 +82,29 @@
             <configuration>
               <controlDir>${project.basedir}/control</controlDir>
               <deb>${project.build.directory}/holdfast.deb</deb>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lab</id>
+            <phase>package</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <name>holdfast-lab</name>
+              <controlDir>${project.basedir}/control-lab</controlDir>
+              <deb>${project.build.directory}/holdfast-lab.deb</deb>
+              <dataSet combine.self="override">
+                <data>
+                  <src>${project.basedir}/../../services/cli/target/lib</src>
+                  <type>directory</type>
+                  <includes>${laboratory}</includes>
+                  <mapper><type>perm</type><prefix>/usr/lib/holdfast/lib</prefix></mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/../../scenarios</src>
+                  <type>directory</type>
+                  <mapper><type>perm</type><prefix>/usr/lib/holdfast/scenarios</prefix></mapper>
+                </data>
+              </dataSet>
             </configuration>
           </execution>
         </executions>

@@ -18,12 +18,14 @@
 
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-node</artifactId></dependency>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-audit</artifactId></dependency>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <!-- Only the streaming writer: -o json needs no binding, and the command line should start fast. Kafka's own version. -->
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId></dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-schemas</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-heartbeat</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-quorum</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-replication</artifactId></dependency>
@@ -31,8 +32,6 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId></dependency>
     <!-- Kafka's own metrics. -->
     <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -41,6 +40,10 @@
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-inject</artifactId></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-http-server-netty</artifactId></dependency>
     <dependency><groupId>io.micronaut.serde</groupId><artifactId>micronaut-serde-jackson</artifactId></dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -3,12 +3,12 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.LoadReport;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.VolumeSetAside;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

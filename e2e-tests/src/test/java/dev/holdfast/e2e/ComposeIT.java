@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdfast.node.security.ServiceName;
+import dev.holdfast.cluster.security.ServiceName;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

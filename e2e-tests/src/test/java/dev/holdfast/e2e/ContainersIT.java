@@ -2,11 +2,11 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.demo.LoadReport;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.lab.demo.LoadReport;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

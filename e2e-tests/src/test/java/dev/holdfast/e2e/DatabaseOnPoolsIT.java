@@ -2,12 +2,12 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.LoadReport;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.PoolChanged;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.state.Replication.Branch;
+import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

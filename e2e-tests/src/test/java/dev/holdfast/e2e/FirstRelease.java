@@ -1,6 +1,6 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.cli.ExitCode;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.output.Span;
 import dev.holdfast.cli.pairing.Invitation;
 import dev.holdfast.e2e.Transcript.Entry;
+import dev.holdfast.view.output.Span;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdfast.cli.demo.HangingDisk;
 import dev.holdfast.cli.local.Blueprint;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.lab.demo.HangingDisk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

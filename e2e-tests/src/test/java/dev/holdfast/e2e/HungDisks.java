@@ -2,10 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.demo.Gap;
-import dev.holdfast.cli.demo.HangingDisk;
-import dev.holdfast.cli.demo.LoadReport;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.lab.demo.Gap;
+import dev.holdfast.lab.demo.HangingDisk;
+import dev.holdfast.lab.demo.LoadReport;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.DemoGuest;
 import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.lab.demo.DemoGuest;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.cli.local.NodeProcess.Role;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.NodeProcess;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.view.Failure;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

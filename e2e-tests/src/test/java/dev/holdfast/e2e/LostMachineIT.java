@@ -2,11 +2,11 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
 import dev.holdfast.core.event.NodeEvent.NodeReplaced;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.Liveness;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.cli.demo.DoubleRunChecker;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.lab.demo.DoubleRunChecker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

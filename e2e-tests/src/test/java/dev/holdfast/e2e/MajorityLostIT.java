@@ -2,7 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.cluster.config.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,10 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.LoadReport;
 import dev.holdfast.core.state.Replaced;
 import dev.holdfast.core.state.Replication.Branch;
+import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.process.HostsFile;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.names.HostsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,20 +2,20 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cli.Main;
-import dev.holdfast.cli.command.Holdfast;
 import dev.holdfast.cli.local.ClusterFile;
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.StateReader;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.guard.process.Markers;
 import dev.holdfast.guard.process.ProcessEntry;
 import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.process.ProcessTable;
 import dev.holdfast.guard.supervisor.PidFile;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.MachineIdentity;
 import dev.holdfast.node.process.JavaProgram;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;

@@ -2,8 +2,8 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.demo.Gap;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.lab.demo.Gap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,15 +2,15 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.wire.Outcome;
+import dev.holdfast.cluster.wire.RequestClient;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.messaging.security.AccessRules;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.PeerTls;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.requests.Outcome;
-import dev.holdfast.node.requests.RequestClient;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.MemoryOffer;
 import dev.holdfast.replication.transfer.MemorySender;

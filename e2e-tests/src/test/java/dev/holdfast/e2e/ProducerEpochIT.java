@@ -3,8 +3,8 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.Blueprint;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.node.cluster.ClusterFolder;
 import dev.holdfast.node.service.QuorumSecret;
 import java.net.URI;
 import java.net.http.HttpClient;

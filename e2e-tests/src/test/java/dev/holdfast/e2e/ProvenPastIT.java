@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdfast.audit.file.JournalFile;
-import dev.holdfast.cli.ExitCode;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

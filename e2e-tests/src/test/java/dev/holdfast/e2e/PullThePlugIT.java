@@ -2,11 +2,11 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.LoadReport;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.state.Replication.Branch;
+import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.view.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

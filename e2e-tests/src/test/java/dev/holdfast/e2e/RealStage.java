@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.cli.local.NodeProcess.Role;
-import dev.holdfast.cli.read.Occurrence;
-import dev.holdfast.cli.read.Timeline;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.simulator.scenario.Action;
@@ -14,6 +12,8 @@ import dev.holdfast.simulator.scenario.Scenario;
 import dev.holdfast.simulator.scenario.ScenarioReader;
 import dev.holdfast.simulator.scenario.Step;
 import dev.holdfast.simulator.scenario.Telling;
+import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,21 +2,21 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.DoubleRunChecker;
-import dev.holdfast.cli.demo.Gap;
-import dev.holdfast.cli.demo.LoadReport;
-import dev.holdfast.cli.read.TopicTail;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.event.ClusterEvent.RecordRefused;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.lab.demo.DoubleRunChecker;
+import dev.holdfast.lab.demo.Gap;
+import dev.holdfast.lab.demo.LoadReport;
 import dev.holdfast.node.service.QuorumSecret;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.read.TopicTail;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

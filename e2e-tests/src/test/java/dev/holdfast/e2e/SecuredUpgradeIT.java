@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
 import dev.holdfast.cli.security.AccessReports;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.view.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

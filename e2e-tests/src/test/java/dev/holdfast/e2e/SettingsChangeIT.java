@@ -2,9 +2,6 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.demo.LoadReport;
-import dev.holdfast.cli.read.LastBeats;
 import dev.holdfast.core.event.ClusterEvent.RecordRefused;
 import dev.holdfast.core.event.ClusterEvent.SettingsRefused;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
@@ -15,7 +12,10 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.StateKey;
+import dev.holdfast.lab.demo.LoadReport;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.read.LastBeats;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

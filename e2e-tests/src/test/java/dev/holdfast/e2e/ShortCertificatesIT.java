@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.guest.DurationText;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.view.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

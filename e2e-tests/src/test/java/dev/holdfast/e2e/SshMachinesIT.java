@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.cluster.ReplicationKey;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.ReplicationKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

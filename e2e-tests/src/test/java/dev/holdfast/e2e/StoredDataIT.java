@@ -3,18 +3,19 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cli.local.LocalAccess;
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.StateReader;
 import dev.holdfast.cli.security.Attempt;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -81,7 +82,7 @@ class StoredDataIT {
             assertThat(open.holdfast(ExitCode.FAILED, "security", "enable", "--timeout", "1s")).contains("Closing is not complete");
             assertThat(Waiting.until(() -> open.holdfast("security", "enable").code() == ExitCode.OK, Duration.ofMinutes(6))).isTrue();
 
-            try (ClusterAccess access = ClusterAccess.to(open.processes())) {
+            try (ClusterAccess access = LocalAccess.to(open.processes())) {
                 ClusterState state = Attempt.patiently(new StateReader(access)::read).orElseThrow().state();
                 assertThat(state.settings().nodeKeys()).containsOnlyKeys(before.nodes());
                 String guest = state.guests().get(GUEST).spec().address() + ":" + PORT;

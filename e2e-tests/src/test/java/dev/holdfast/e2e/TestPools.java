@@ -2,7 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.demo.ZfsPools;
+import dev.holdfast.lab.demo.ZfsPools;
 import dev.holdfast.replication.zfs.ZfsCommand;
 import java.io.IOException;
 import java.nio.file.Files;

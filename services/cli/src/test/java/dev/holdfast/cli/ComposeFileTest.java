@@ -2,10 +2,9 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.command.Holdfast;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.security.ServiceName;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.ServiceName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

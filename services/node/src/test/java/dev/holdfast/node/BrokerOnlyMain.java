@@ -1,7 +1,7 @@
 package dev.holdfast.node;
 
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.node;
 
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.node.process.JavaProgram;
 import dev.holdfast.node.process.LinksCommandLine;
 import dev.holdfast.node.process.NodeCommandLine;

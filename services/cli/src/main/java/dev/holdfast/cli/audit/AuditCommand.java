@@ -3,11 +3,13 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.check.Audit;
 import dev.holdfast.audit.check.AuditResult;
 import dev.holdfast.audit.check.Signature;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Since;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
+import dev.holdfast.cli.verb.Since;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Option;
             "  Who can write the journal can write all of its hashes anew. 'audit sign' therefore signs where it stands,",
             "  with a key of yours, into a file to be kept elsewhere; --signatures and --key check against it.",
         })
-public final class AuditCommand extends Verb {
+public final class AuditCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;

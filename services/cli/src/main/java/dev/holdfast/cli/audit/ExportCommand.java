@@ -7,13 +7,15 @@ import dev.holdfast.audit.file.Slice;
 import dev.holdfast.audit.fold.JournalReader;
 import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Since;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
-import dev.holdfast.cli.output.Size;
+import dev.holdfast.cli.verb.Since;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.encoding.journal.Chain;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "replay, audit, why, timeline and the other verbs that look back read it with --file, without a cluster. A slice",
             "begins at the last checkpoint before --from, so that it can be folded.",
         })
-public final class ExportCommand extends Verb {
+public final class ExportCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;

@@ -2,10 +2,12 @@ package dev.holdfast.cli.audit;
 
 import dev.holdfast.audit.check.Audit;
 import dev.holdfast.audit.check.AuditResult;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = "Check an exported journal and keep it beside the cluster's folder, to be looked at with --file.",
         footer = "Nothing of it goes to any cluster: what was decided elsewhere is decided nowhere again.")
-public final class ImportCommand extends Verb {
+public final class ImportCommand extends Verb implements TopCommand {
 
     @Parameters(paramLabel = "FILE", description = "File made by 'export'.")
     private Path file;

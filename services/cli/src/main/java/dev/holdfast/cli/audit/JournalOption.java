@@ -1,6 +1,7 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.cli.command.Verb;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.journal.JournalSource;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -21,7 +22,7 @@ public final class JournalOption {
     /**
      * Opens it.
      *
-     * @throws dev.holdfast.cli.Failure if there is no such file or cluster
+     * @throws dev.holdfast.view.Failure if there is no such file or cluster
      */
     public JournalSource open(Verb verb) {
         return isFile() ? JournalSource.of(file) : verb.journal();

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

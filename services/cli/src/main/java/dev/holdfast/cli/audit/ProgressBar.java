@@ -1,7 +1,7 @@
 package dev.holdfast.cli.audit;
 
 import dev.holdfast.audit.check.Bounds;
-import dev.holdfast.cli.output.Screen;
+import dev.holdfast.view.output.Screen;
 
 /** How far a verb has come through a journal: on a terminal a bar that moves, elsewhere a line now and then. */
 final class ProgressBar {

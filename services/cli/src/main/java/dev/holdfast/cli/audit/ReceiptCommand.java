@@ -3,11 +3,17 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Json;
-import dev.holdfast.cli.output.Listing;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Json;
+import dev.holdfast.view.output.Listing;
+import dev.holdfast.view.receipt.ReceiptFields;
+import dev.holdfast.view.receipt.ReceiptFiles;
+import dev.holdfast.view.receipt.ReceiptText;
+import dev.holdfast.view.receipt.ReceiptWords;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -27,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast receipt 42 --html outage-42.html    a page to print, sign and file",
             "  ./holdfast receipt 42 --file incident.journal  from an exported journal, without a cluster",
         })
-public final class ReceiptCommand extends Verb {
+public final class ReceiptCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;

@@ -3,10 +3,12 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.replay.Mismatch;
 import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +21,7 @@ import picocli.CommandLine.Option;
             "The fold begins with the first entry or, where that is not kept any more, behind the oldest checkpoint. It",
             "decides in memory and can write nothing anywhere."
         })
-public final class ReplayCommand extends Verb {
+public final class ReplayCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;

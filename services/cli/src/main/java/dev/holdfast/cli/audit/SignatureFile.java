@@ -1,7 +1,7 @@
 package dev.holdfast.cli.audit;
 
 import dev.holdfast.audit.check.Signature;
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

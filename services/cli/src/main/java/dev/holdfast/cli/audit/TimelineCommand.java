@@ -4,12 +4,14 @@ import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Mark;
 import dev.holdfast.audit.timeline.Picture;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Since;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
-import dev.holdfast.cli.output.Listing;
+import dev.holdfast.cli.verb.Since;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Listing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast timeline --from 1h --guest shop-db --html incident.html",
             "  ./holdfast timeline --file incident.journal --svg incident.svg",
         })
-public final class TimelineCommand extends Verb {
+public final class TimelineCommand extends Verb implements TopCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 

@@ -4,15 +4,17 @@ import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.whatif.Difference;
 import dev.holdfast.audit.whatif.Supposition;
 import dev.holdfast.audit.whatif.WhatIf;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Since;
-import dev.holdfast.cli.command.TimingEdit;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.OutputFormat;
+import dev.holdfast.cli.verb.Since;
+import dev.holdfast.cli.verb.TimingEdit;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.OutputFormat;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +47,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast what-if --lease 7s --wd 3s --from 24h  would a shorter lease have been lost since yesterday?",
             "  ./holdfast what-if --without-node c -o json       who would have been fenced without c's testimony?",
         })
-public final class WhatIfCommand extends Verb {
+public final class WhatIfCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;

@@ -5,16 +5,18 @@ import dev.holdfast.audit.why.Explanation;
 import dev.holdfast.audit.why.RuleWords;
 import dev.holdfast.audit.why.Told;
 import dev.holdfast.audit.why.Why;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.command.Since;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
-import dev.holdfast.cli.output.Json;
-import dev.holdfast.cli.output.Span;
+import dev.holdfast.cli.verb.Since;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.WhyNot;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Json;
+import dev.holdfast.view.output.Span;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -37,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast why 23                 why decision 23 ('events -o json' shows their numbers)",
             "  ./holdfast why a --at 2026-11-23T03:12:00Z",
         })
-public final class WhyCommand extends Verb {
+public final class WhyCommand extends Verb implements TopCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 

@@ -1,14 +1,14 @@
 package dev.holdfast.cli.bringup;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.read.ClusterAccess;
 import dev.holdfast.cli.security.AccessLog;
 import dev.holdfast.cli.security.Attempt;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

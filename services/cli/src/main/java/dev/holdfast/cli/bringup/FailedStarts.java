@@ -1,10 +1,10 @@
 package dev.holdfast.cli.bringup;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.LocalNode;
 import dev.holdfast.cli.local.NewLines;
 import dev.holdfast.node.NodeMain;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.bringup;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.read.ClusterAccess;
 import dev.holdfast.cli.security.AccessLog;
+import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.AccessRules;
-import dev.holdfast.node.security.ClusterSecrets;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

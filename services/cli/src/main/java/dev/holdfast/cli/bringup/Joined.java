@@ -1,11 +1,11 @@
 package dev.holdfast.cli.bringup;
 
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.LastBeats;
-import dev.holdfast.cli.read.PresentState;
-import dev.holdfast.cli.read.StateReader;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.LastBeats;
+import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.bringup;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.node.security.ClusterSecrets;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 

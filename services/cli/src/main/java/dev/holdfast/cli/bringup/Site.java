@@ -1,11 +1,12 @@
 package dev.holdfast.cli.bringup;
 
+import dev.holdfast.cli.local.LocalAccess;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.LocalNode;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.MissingVoters;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.MissingVoters;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -65,7 +66,7 @@ sealed interface Site {
 
         @Override
         public MissingVoters missing() {
-            return MissingVoters.of(cluster);
+            return LocalAccess.missingVoters(cluster);
         }
 
         @Override

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.closing;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.guard.machine.DurableFile;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

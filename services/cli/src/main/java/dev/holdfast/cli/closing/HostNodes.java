@@ -1,16 +1,16 @@
 package dev.holdfast.cli.closing;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.join.FileBundle;
 import dev.holdfast.cli.join.LocalMachine;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.LocalNode;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.security.NodeSecrets;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.security.NodeSecrets;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

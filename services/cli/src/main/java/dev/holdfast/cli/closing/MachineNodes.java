@@ -1,6 +1,5 @@
 package dev.holdfast.cli.closing;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.join.FileBundle;
 import dev.holdfast.cli.join.Greeting;
@@ -12,9 +11,10 @@ import dev.holdfast.cli.join.Step;
 import dev.holdfast.cli.join.Systemd;
 import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.local.UnitFolder;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.security.NodeSecrets;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.NodeSecrets;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

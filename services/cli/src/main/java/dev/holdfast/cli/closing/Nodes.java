@@ -1,6 +1,6 @@
 package dev.holdfast.cli.closing;
 
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -11,10 +11,10 @@ import java.util.Set;
  * @param values by name, without the dashes
  * @param rest   what follows a lone {@code --}
  */
-record Arguments(Map<String, String> values, List<String> rest) {
+public record Arguments(Map<String, String> values, List<String> rest) {
 
     /** @throws IllegalArgumentException for anything that is not one of the known {@code --name=value} */
-    static Arguments parse(List<String> arguments, Set<String> known) {
+    public static Arguments parse(List<String> arguments, Set<String> known) {
         int end = arguments.indexOf("--");
         List<String> named = end < 0 ? arguments : arguments.subList(0, end);
         Map<String, String> values = new HashMap<>();
@@ -31,7 +31,7 @@ record Arguments(Map<String, String> values, List<String> rest) {
     }
 
     /** The value, or the other one; an error if both are missing. */
-    String text(String name, String otherwise) {
+    public String text(String name, String otherwise) {
         String value = values.getOrDefault(name, otherwise);
         if (value == null || value.isEmpty()) {
             throw new IllegalArgumentException("--%s=… must be given".formatted(name));
@@ -40,7 +40,7 @@ record Arguments(Map<String, String> values, List<String> rest) {
     }
 
     /** A number that counts something: 0 to 2,147,483,647. */
-    int count(String name, String otherwise) {
+    public int count(String name, String otherwise) {
         long value = number(name, otherwise);
         if (value < 0 || value > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("--%s '%d' must be 0 to %d".formatted(name, value, Integer.MAX_VALUE));
@@ -48,7 +48,7 @@ record Arguments(Map<String, String> values, List<String> rest) {
         return (int) value;
     }
 
-    long number(String name, String otherwise) {
+    public long number(String name, String otherwise) {
         String value = text(name, otherwise);
         try {
             return Long.parseLong(value);

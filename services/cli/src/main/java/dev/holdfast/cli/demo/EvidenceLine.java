@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param node      that started it
  * @param epoch     of its start
  */
-record EvidenceLine(long bootNanos, Kind kind, long pid, String node, long epoch) {
+public record EvidenceLine(long bootNanos, Kind kind, long pid, String node, long epoch) {
 
     private static final Pattern WRITTEN =
             Pattern.compile("(\\d{1,18}) (start|alive|exit|DOUBLE) pid=(\\d{1,9}) node=(\\S+) epoch=(\\d{1,18})");
 
     /** What a guest says about itself. */
-    enum Kind {
+    public enum Kind {
         START("start"), ALIVE("alive"), EXIT("exit"),
         /** Another process of the same guest held the lock when this one began. */
         DOUBLE("DOUBLE");
@@ -38,7 +38,7 @@ record EvidenceLine(long bootNanos, Kind kind, long pid, String node, long epoch
     }
 
     /** Empty if the text is not such a line. */
-    static Optional<EvidenceLine> parse(String text) {
+    public static Optional<EvidenceLine> parse(String text) {
         Matcher line = WRITTEN.matcher(text);
         if (!line.matches()) {
             return Optional.empty();

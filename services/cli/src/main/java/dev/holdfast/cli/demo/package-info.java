@@ -1,6 +1,5 @@
 /**
- * What the demo and the end-to-end tests put on a cluster, and how they judge it from outside: a database as guest,
- * a client that loads it and measures, and evidence written by the guests themselves. Nothing here takes part in a
- * decision, and the evidence shares no code with the processes it is evidence about.
+ * The programs of the example guests: a database, and a wrapper that records when its command ran. Stored guests name these classes,
+ * so they keep their names and stay in the command line's jar. Their evidence shares no code with the processes that decide.
  */
 package dev.holdfast.cli.demo;

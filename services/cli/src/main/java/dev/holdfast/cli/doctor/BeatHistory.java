@@ -1,11 +1,11 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.TopicTail;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.TopicTail;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.output.Paragraph;
-import dev.holdfast.cli.output.Wording;
+import dev.holdfast.view.output.Paragraph;
+import dev.holdfast.view.output.Wording;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.output.Span;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.TopicTail;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.output.Span;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.TopicTail;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

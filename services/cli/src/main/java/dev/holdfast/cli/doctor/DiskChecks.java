@@ -1,9 +1,9 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.output.Size;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.guest.DurationText;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.disk.SlowDisk;
+import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,10 +1,11 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
-import dev.holdfast.cli.output.Listing;
-import dev.holdfast.cli.output.OutputFormat;
-import dev.holdfast.cli.output.Paragraph;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Listing;
+import dev.holdfast.view.output.OutputFormat;
+import dev.holdfast.view.output.Paragraph;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -23,7 +24,7 @@ import picocli.CommandLine.Command;
             "2:something does not work; or a wrong command line",
             "3:there is no cluster in the folder",
         })
-public final class DoctorCommand extends Verb {
+public final class DoctorCommand extends Verb implements TopCommand {
 
     private static final Listing<Check> LISTING = new Listing<>(DoctorCommand::fields)
             .column("VERDICT", check -> check.verdict().name())

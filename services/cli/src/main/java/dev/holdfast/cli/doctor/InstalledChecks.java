@@ -1,6 +1,6 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.output.Size;
+import dev.holdfast.view.output.Size;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

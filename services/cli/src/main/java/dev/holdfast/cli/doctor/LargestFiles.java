@@ -1,8 +1,8 @@
 package dev.holdfast.cli.doctor;
 
 import dev.holdfast.cli.local.DiskUsage;
-import dev.holdfast.cli.output.Size;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.view.output.Size;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.output.Span;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.WhyNot;
 import dev.holdfast.core.guest.DurationText;
@@ -17,6 +16,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

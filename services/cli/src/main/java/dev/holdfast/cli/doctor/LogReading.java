@@ -1,18 +1,18 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.read.BeatTail;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.JournalEnd;
-import dev.holdfast.cli.read.Occurrence;
-import dev.holdfast.cli.read.PresentState;
-import dev.holdfast.cli.read.StateReader;
-import dev.holdfast.cli.read.Timeline;
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.LastFailures;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.BeatTail;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.JournalEnd;
+import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateReader;
+import dev.holdfast.view.read.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

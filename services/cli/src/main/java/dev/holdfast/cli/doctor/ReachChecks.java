@@ -1,10 +1,10 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.read.NodeHttp;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.security.ServiceName;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.view.read.NodeHttp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

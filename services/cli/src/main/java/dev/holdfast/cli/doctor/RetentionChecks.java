@@ -1,14 +1,14 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.Size;
-import dev.holdfast.cli.output.Span;
-import dev.holdfast.cli.read.ClusterAccess;
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.retention.Kept;
 import dev.holdfast.messaging.retention.LogDisk;
 import dev.holdfast.messaging.retention.RetentionBook;
-import dev.holdfast.node.cluster.ClusterConfig;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Size;
+import dev.holdfast.view.output.Span;
+import dev.holdfast.view.read.ClusterAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

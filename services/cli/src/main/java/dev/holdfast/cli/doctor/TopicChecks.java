@@ -1,10 +1,10 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.read.ClusterAccess;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;

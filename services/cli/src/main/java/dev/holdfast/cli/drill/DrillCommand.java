@@ -3,24 +3,25 @@ package dev.holdfast.cli.drill;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.audit.JournalSource;
-import dev.holdfast.cli.audit.ReceiptFields;
-import dev.holdfast.cli.audit.ReceiptFiles;
-import dev.holdfast.cli.audit.ReceiptText;
-import dev.holdfast.cli.command.Change;
-import dev.holdfast.cli.command.DurationOption;
-import dev.holdfast.cli.command.Verb;
-import dev.holdfast.cli.output.Fields;
-import dev.holdfast.cli.output.Json;
-import dev.holdfast.cli.output.Span;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.Operator;
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.decide.DrillRule;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Json;
+import dev.holdfast.view.output.Span;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.receipt.ReceiptFields;
+import dev.holdfast.view.receipt.ReceiptFiles;
+import dev.holdfast.view.receipt.ReceiptText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Parameters;
             "2:wrong command line; nothing was done",
             "3:no cluster, none that answers, or no quorum",
         })
-public final class DrillCommand extends Verb {
+public final class DrillCommand extends Verb implements TopCommand {
 
     private static final String USUAL_WHY = "by hand";
     private static final Duration MOVED_WITHIN = Duration.ofMinutes(1);

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.output.Span;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.Occurrence;
-import dev.holdfast.cli.read.Timeline;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
+import dev.holdfast.view.output.Span;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.Timeline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,11 +1,11 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.core.message.OperatorCommand.DrillGuest;
 import dev.holdfast.core.message.OperatorCommand.RequestReplication;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class MoveDrill {
     /**
      * Does it. What goes wrong with one guest keeps those after it from being moved.
      *
-     * @throws dev.holdfast.cli.Failure if the log refuses any of them; nothing was moved then
+     * @throws dev.holdfast.view.Failure if the log refuses any of them; nothing was moved then
      */
     Outcome run(List<String> guests) {
         guests.forEach(guest -> stage.ask(new DrillGuest(guest, maxLoss)));

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.Pulled;
+import dev.holdfast.view.Failure;
 import java.util.function.Consumer;
 
 /**

@@ -1,16 +1,16 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.Pulled;
-import dev.holdfast.cli.output.Span;
 import dev.holdfast.core.decide.DrillRule;
 import dev.holdfast.core.message.OperatorCommand.DrillNode;
 import dev.holdfast.core.message.OperatorCommand.RequestReplication;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.Operator;
-import dev.holdfast.cli.read.PresentState;
-import dev.holdfast.cli.read.StateReader;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.output.Screen;
-import dev.holdfast.cli.output.Size;
-import dev.holdfast.cli.output.Span;
+import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.output.Size;
+import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.Reason;
-import dev.holdfast.cli.output.Screen;
-import dev.holdfast.cli.output.Size;
 import dev.holdfast.node.staging.StagedVolume;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
+import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.channels.FileChannel;

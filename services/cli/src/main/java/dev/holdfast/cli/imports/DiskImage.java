@@ -1,7 +1,7 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.Reason;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

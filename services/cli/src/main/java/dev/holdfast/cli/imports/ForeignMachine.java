@@ -1,8 +1,8 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.view.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

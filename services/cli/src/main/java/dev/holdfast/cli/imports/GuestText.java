@@ -1,6 +1,6 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.output.Wording;
+import dev.holdfast.view.output.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;

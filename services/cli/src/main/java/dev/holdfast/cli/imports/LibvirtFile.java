@@ -1,8 +1,8 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.Size;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
 import dev.holdfast.recovery.machine.HardwareVirtualization;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Size;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

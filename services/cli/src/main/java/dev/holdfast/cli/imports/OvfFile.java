@@ -1,7 +1,7 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.view.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.ClusterFile;
 import dev.holdfast.cli.local.DiskUsage;
-import dev.holdfast.cli.output.Reason;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.staging.StagedVolume;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.imports;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

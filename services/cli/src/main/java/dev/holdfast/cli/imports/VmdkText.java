@@ -2,7 +2,7 @@ package dev.holdfast.cli.imports;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;

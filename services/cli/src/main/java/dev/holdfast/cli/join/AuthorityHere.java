@@ -1,19 +1,19 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.Host;
-import dev.holdfast.cli.read.Operator;
 import dev.holdfast.cli.security.AccessLog;
 import dev.holdfast.cli.security.Attempt;
 import dev.holdfast.cli.security.AuthorityRenewal;
 import dev.holdfast.cli.security.ShutOut;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.security.AuthorityFiles;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.messaging.security.AccessList;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.security.AuthorityFiles;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Host;
+import dev.holdfast.view.read.Operator;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -1,14 +1,14 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cli.local.UnitFolder;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ClusterInit;
-import dev.holdfast.node.security.ClusterSecrets;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.node.init.ClusterInit;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.local.ClusterFile;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.StateReader;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

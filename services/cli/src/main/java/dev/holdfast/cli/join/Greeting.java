@@ -1,9 +1,9 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.ForegroundNode;
 import dev.holdfast.cli.local.UnitFolder;
-import dev.holdfast.node.cluster.NodeConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.view.Failure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.pairing.Channel;
 import dev.holdfast.cli.pairing.JoinCode;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

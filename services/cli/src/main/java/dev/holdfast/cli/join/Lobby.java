@@ -1,12 +1,12 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.Fields;
-import dev.holdfast.cli.output.Screen;
 import dev.holdfast.cli.pairing.Channel;
 import dev.holdfast.cli.pairing.Invitation;
 import dev.holdfast.cli.pairing.JoinCode;
-import dev.holdfast.node.cluster.InvalidConfig;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Screen;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;

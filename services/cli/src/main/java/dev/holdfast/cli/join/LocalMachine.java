@@ -1,13 +1,13 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.ForegroundNode;
 import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.local.UnitFolder;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.NodeConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

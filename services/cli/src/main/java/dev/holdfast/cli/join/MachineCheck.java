@@ -1,10 +1,10 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.UnitFolder;
-import dev.holdfast.cli.output.Size;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

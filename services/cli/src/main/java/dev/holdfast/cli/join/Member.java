@@ -1,8 +1,8 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.Span;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

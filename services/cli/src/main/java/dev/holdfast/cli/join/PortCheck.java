@@ -1,7 +1,7 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.pairing.Channel;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.join;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.view.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

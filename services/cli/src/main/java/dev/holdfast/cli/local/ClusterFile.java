@@ -1,10 +1,10 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.view.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

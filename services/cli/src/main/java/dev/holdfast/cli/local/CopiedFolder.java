@@ -1,14 +1,14 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.guard.GuardMain;
 import dev.holdfast.guard.SupervisorMain;
 import dev.holdfast.guard.process.ProcessEntry;
 import dev.holdfast.guard.process.ProcessTable;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.guard.process.Markers;
 import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.view.Failure;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

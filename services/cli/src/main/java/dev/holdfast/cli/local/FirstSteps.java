@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.output.Reason;
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.view.output.Reason;
 import java.io.IOException;
 import java.util.Optional;
 

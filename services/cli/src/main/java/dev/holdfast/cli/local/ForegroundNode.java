@@ -1,17 +1,17 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.guard.process.Exec;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.guard.supervisor.SupervisorProcess;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.security.ServiceName;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.node.cluster.ClusterFolder;
 import dev.holdfast.node.links.LinksClient;
 import dev.holdfast.node.links.LinksMain;
 import dev.holdfast.node.process.LinksCommandLine;
+import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.NodeProcess.Role;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.core.node.NonVoter;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ClusterInit;
-import dev.holdfast.node.cluster.ExistingData;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.NodeConfig;
+import dev.holdfast.node.init.ClusterInit;
+import dev.holdfast.node.init.ExistingData;
 import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.NodeConfig;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.process.ProcessTable;
+import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

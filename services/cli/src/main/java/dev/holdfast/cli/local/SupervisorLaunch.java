@@ -1,10 +1,10 @@
 package dev.holdfast.cli.local;
 
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.guard.GuardMain;
 import dev.holdfast.guard.SmallJvm;
 import dev.holdfast.guard.SupervisorMain;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
-import dev.holdfast.node.cluster.NodeFolder;
 import dev.holdfast.node.process.JavaProgram;
 import dev.holdfast.node.process.NodeCommandLine;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.output.Wording;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.view.output.Wording;
 import java.nio.file.Files;
 
 /** The folder in which the package's unit looks for nodes. On a node's machine it is the cluster's folder too. */

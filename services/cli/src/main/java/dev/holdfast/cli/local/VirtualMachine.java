@@ -1,7 +1,7 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

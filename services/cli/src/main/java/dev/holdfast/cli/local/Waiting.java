@@ -1,6 +1,6 @@
 package dev.holdfast.cli.local;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.pairing;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;

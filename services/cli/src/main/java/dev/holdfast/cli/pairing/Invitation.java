@@ -1,7 +1,7 @@
 package dev.holdfast.cli.pairing;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.pairing;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.view.Failure;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,18 +1,18 @@
 package dev.holdfast.cli.security;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.read.ClusterAccess;
-import dev.holdfast.cli.read.Host;
-import dev.holdfast.cli.read.SettingsReader;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.AccessReport;
+import dev.holdfast.cluster.security.AuthorityFiles;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessTopic;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.security.AccessReport;
-import dev.holdfast.node.security.AuthorityFiles;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Host;
+import dev.holdfast.view.read.SettingsReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.security;
 
-import dev.holdfast.cli.read.NodeHttp;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.core.health.Finding;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.security.AccessReport;
+import dev.holdfast.view.read.NodeHttp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

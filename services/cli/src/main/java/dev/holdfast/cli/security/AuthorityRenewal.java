@@ -1,9 +1,9 @@
 package dev.holdfast.cli.security;
 
-import dev.holdfast.cli.Failure;
+import dev.holdfast.cluster.security.Authority;
+import dev.holdfast.cluster.security.AuthorityFiles;
 import dev.holdfast.messaging.security.AccessList;
-import dev.holdfast.node.security.Authority;
-import dev.holdfast.node.security.AuthorityFiles;
+import dev.holdfast.view.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package dev.holdfast.cli.security;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.bringup.Users;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.security.AccessRules;
 import dev.holdfast.messaging.security.NodeCertificate;
 import dev.holdfast.messaging.security.Person;
 import dev.holdfast.messaging.security.Role;
-import dev.holdfast.node.security.ClusterSecrets;
-import dev.holdfast.node.security.ServiceName;
+import dev.holdfast.view.Failure;
 import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Optional;

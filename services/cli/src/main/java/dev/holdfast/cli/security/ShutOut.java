@@ -1,11 +1,11 @@
 package dev.holdfast.cli.security;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.read.StateReader;
+import dev.holdfast.cluster.security.AuthorityFiles;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.messaging.security.AccessList;
-import dev.holdfast.node.security.AuthorityFiles;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.StateReader;
 import java.util.List;
 
 /** Refuses a node's present machine for good, with every certificate that it has or can make. */

@@ -1,11 +1,11 @@
 package dev.holdfast.cli.security;
 
-import dev.holdfast.cli.read.ClusterAccess;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessRules;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.security.AccessReport;
+import dev.holdfast.view.read.ClusterAccess;
 import java.util.function.Consumer;
 
 /** Gives a cluster that the first release made with access control what a new one has, as far as no outside client notices. */

@@ -2,8 +2,9 @@ package dev.holdfast.cli.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.command.Holdfast;
+import dev.holdfast.cli.Holdfast;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.journal.Outages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

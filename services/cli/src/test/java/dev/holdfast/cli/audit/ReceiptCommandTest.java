@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.command.Holdfast;
+import dev.holdfast.cli.Holdfast;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.journal.Outages;
+import dev.holdfast.view.receipt.ReceiptPage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,7 @@ package dev.holdfast.cli.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.audit.file.JournalFileWriter;
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.command.Holdfast;
+import dev.holdfast.cli.Holdfast;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.Codecs;
@@ -13,6 +12,7 @@ import dev.holdfast.encoding.journal.CheckpointPlan;
 import dev.holdfast.simulator.journal.SimulatedJournal;
 import dev.holdfast.simulator.scenario.Guests;
 import dev.holdfast.simulator.world.SteadyCluster;
+import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

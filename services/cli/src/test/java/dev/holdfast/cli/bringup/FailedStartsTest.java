@@ -2,9 +2,9 @@ package dev.holdfast.cli.bringup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.holdfast.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.read.Notice;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ClusterConfig;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.view.read.Notice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Ports;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

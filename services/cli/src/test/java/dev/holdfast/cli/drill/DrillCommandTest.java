@@ -2,10 +2,10 @@ package dev.holdfast.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.ExitCode;
-import dev.holdfast.cli.command.Holdfast;
+import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.view.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

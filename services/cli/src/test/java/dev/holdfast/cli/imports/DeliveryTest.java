@@ -3,10 +3,10 @@ package dev.holdfast.cli.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.cli.output.OutputFormat;
-import dev.holdfast.cli.output.Screen;
 import dev.holdfast.node.staging.StagedVolume.Stage;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.OutputFormat;
+import dev.holdfast.view.output.Screen;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

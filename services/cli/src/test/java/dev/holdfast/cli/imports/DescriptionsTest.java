@@ -3,9 +3,9 @@ package dev.holdfast.cli.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

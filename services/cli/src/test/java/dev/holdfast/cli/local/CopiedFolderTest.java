@@ -3,9 +3,9 @@ package dev.holdfast.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.cli.Failure;
 import dev.holdfast.guard.SupervisorMain;
 import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.holdfast.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.cli.Failure;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

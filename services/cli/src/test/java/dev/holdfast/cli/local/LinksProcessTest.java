@@ -2,7 +2,7 @@ package dev.holdfast.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.cluster.config.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,10 +2,10 @@ package dev.holdfast.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ClusterInit;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.node.init.ClusterInit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdfast.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.guard.SmallJvm;
-import dev.holdfast.node.cluster.ClusterFolder;
 import dev.holdfast.node.process.JavaProgram;
 import dev.holdfast.node.process.NodeCommandLine;
 import java.io.IOException;

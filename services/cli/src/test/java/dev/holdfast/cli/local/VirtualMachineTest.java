@@ -2,8 +2,8 @@ package dev.holdfast.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
-import dev.holdfast.node.security.ServiceName;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;

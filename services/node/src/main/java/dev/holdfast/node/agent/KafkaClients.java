@@ -1,6 +1,6 @@
 package dev.holdfast.node.agent;
 
-import dev.holdfast.node.security.ServiceName;
+import dev.holdfast.cluster.security.ServiceName;
 import java.time.Duration;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;

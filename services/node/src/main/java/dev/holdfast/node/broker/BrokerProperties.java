@@ -1,12 +1,12 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.NodeSecrets;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.security.ReloadingTls;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.security.NodeSecrets;
-import dev.holdfast.node.security.ServiceName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

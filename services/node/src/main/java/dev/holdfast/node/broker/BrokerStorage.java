@@ -1,8 +1,8 @@
 package dev.holdfast.node.broker;
 
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

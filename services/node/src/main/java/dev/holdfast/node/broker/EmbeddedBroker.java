@@ -1,8 +1,8 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

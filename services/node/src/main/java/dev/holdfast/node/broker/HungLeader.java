@@ -1,7 +1,7 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.node.cluster.NodeConfig;
 import dev.holdfast.node.disk.DiskProbe;
 import dev.holdfast.node.disk.PeerDisks;
 import dev.holdfast.schemas.TopicCatalogue;

@@ -1,11 +1,11 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.node.NodeService;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.security.Access;
-import dev.holdfast.node.security.ServiceName;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.security.Access;
-import dev.holdfast.node.security.ServiceName;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;

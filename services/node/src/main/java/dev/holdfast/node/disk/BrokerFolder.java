@@ -1,9 +1,9 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.broker.BrokerStorage;
 import dev.holdfast.node.broker.QuorumJoin;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

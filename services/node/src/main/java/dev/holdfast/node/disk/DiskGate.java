@@ -1,10 +1,10 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.node.NodeService;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.security.ServiceName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.heartbeat.IncarnationFile;
 import dev.holdfast.heartbeat.KnownBeats;
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

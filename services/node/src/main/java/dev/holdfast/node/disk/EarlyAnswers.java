@@ -1,8 +1,8 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.heartbeat.BeatsFile;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;

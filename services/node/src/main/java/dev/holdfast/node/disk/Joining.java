@@ -1,5 +1,8 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.core.message.OperatorCommand.ConfirmOff;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
@@ -9,9 +12,6 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replaced;
 import dev.holdfast.heartbeat.IncarnationFile;
 import dev.holdfast.node.broker.VoterRemoval;
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;

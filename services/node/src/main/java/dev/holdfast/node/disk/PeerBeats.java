@@ -1,9 +1,9 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.heartbeat.BeatsFile;
 import dev.holdfast.heartbeat.KnownBeats;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

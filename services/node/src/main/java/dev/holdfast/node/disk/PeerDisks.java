@@ -1,8 +1,9 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.decide.Majority;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.Ports;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,5 +1,9 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.Decision;
@@ -17,10 +21,6 @@ import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.ClusterLog;
 import dev.holdfast.node.agent.KafkaClients;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.security.Access;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.holdfast.node.links;
 
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
 import java.io.IOException;
 
 /** The running links of one cluster: relays, their thread and their control socket. */
@@ -22,7 +22,7 @@ public final class Links implements AutoCloseable {
      * Listens on every relay address and on the control socket, whose path it writes to {@code links/links.endpoint}.
      *
      * @throws IOException naming the address if one is in use
-     * @throws dev.holdfast.node.cluster.InvalidConfig if cluster.yaml is unusable
+     * @throws dev.holdfast.cluster.config.InvalidConfig if cluster.yaml is unusable
      */
     public static Links open(ClusterFolder folder) throws IOException {
         ClusterConfig cluster = ConfigFile.readCluster(folder.clusterYaml());

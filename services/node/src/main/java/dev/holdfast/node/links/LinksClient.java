@@ -1,6 +1,6 @@
 package dev.holdfast.node.links;
 
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

@@ -1,10 +1,10 @@
 package dev.holdfast.node.links;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.guard.machine.DurableFile;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

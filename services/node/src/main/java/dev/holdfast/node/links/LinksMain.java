@@ -1,7 +1,7 @@
 package dev.holdfast.node.links;
 
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.InvalidConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.node.process.PidFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

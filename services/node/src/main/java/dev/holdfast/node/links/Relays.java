@@ -1,8 +1,8 @@
 package dev.holdfast.node.links;
 
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

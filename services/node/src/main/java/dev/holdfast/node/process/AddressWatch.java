@@ -1,10 +1,10 @@
 package dev.holdfast.node.process;
 
-import dev.holdfast.node.cluster.AppliedAddresses;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.AppliedAddresses;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

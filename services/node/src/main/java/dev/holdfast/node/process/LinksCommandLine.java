@@ -1,6 +1,6 @@
 package dev.holdfast.node.process;
 
-import dev.holdfast.node.cluster.ClusterFolder;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.node.links.LinksMain;
 import java.util.List;
 import java.util.stream.Stream;

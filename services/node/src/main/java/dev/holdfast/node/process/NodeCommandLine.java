@@ -1,11 +1,12 @@
 package dev.holdfast.node.process;
 
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.guard.SmallJvm;
 import dev.holdfast.node.NodeMain;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public record NodeCommandLine(JavaProgram program, NodeFolder folder, Optional<P
     /**
      * Writes the hosts file, which follows the cluster's present network, and builds the arguments.
      *
-     * @throws dev.holdfast.node.cluster.InvalidConfig if node.yaml is unusable
+     * @throws dev.holdfast.cluster.config.InvalidConfig if node.yaml is unusable
      */
     public List<String> prepare() throws IOException {
         return prepare(List.of());

@@ -1,14 +1,16 @@
 package dev.holdfast.node.requests;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.NodeSecrets;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.cluster.wire.Outcome;
+import dev.holdfast.cluster.wire.Submission;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.messaging.security.SocketDeadline;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.security.NodeSecrets;
-import dev.holdfast.node.security.ServiceName;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -32,9 +34,6 @@ import org.slf4j.LoggerFactory;
 /** Takes one request on each TLS connection to {@link Ports#REQUESTS}. */
 public final class RequestServer implements AutoCloseable {
 
-    static final Duration WRITE_WITHIN = Duration.ofSeconds(10);
-    static final Duration ASK_WITHIN = Duration.ofSeconds(10);
-
     private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
     private static final int MOST_CONNECTIONS = 64;
     /** So that one stranger does not take them all. */
@@ -53,7 +52,7 @@ public final class RequestServer implements AutoCloseable {
         this.tls = new PeerTls(clients.credentials());
         this.writer = new RequestWriter(
                 codecs, new Source(config.cluster().name(), config.node(), "requests"),
-                () -> new KafkaProducer<>(clients.producer("requests", WRITE_WITHIN)));
+                () -> new KafkaProducer<>(clients.producer("requests", Submission.WRITE_WITHIN)));
     }
 
     public void start() {
@@ -95,9 +94,9 @@ public final class RequestServer implements AutoCloseable {
     }
 
     private void serve(Socket carrier) throws IOException {
-        SSLSocket socket = tls.accept(carrier, ASK_WITHIN);
+        SSLSocket socket = tls.accept(carrier, Submission.ASK_WITHIN);
         Submission asked;
-        try (SocketDeadline _ = new SocketDeadline(carrier, ASK_WITHIN)) {
+        try (SocketDeadline _ = new SocketDeadline(carrier, Submission.ASK_WITHIN)) {
             asked = Submission.read(new DataInputStream(socket.getInputStream()));
         }
         Outcome outcome = requester(socket, asked)

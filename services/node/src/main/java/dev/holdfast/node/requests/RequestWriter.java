@@ -1,5 +1,7 @@
 package dev.holdfast.node.requests;
 
+import dev.holdfast.cluster.wire.Outcome;
+import dev.holdfast.cluster.wire.Submission;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Origin;
 import dev.holdfast.encoding.Received;

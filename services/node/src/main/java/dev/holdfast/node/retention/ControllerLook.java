@@ -1,12 +1,12 @@
 package dev.holdfast.node.retention;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.KafkaClients;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.security.Access;
-import dev.holdfast.node.security.ServiceName;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 

@@ -1,8 +1,8 @@
 package dev.holdfast.node.retention;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.NodeService;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;

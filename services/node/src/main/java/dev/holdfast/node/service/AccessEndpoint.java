@@ -1,8 +1,8 @@
 package dev.holdfast.node.service;
 
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.security.AccessReport;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.AccessReport;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;

@@ -1,7 +1,7 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.heartbeat.BeatsFile;
-import dev.holdfast.node.cluster.NodeFolder;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;

@@ -1,5 +1,8 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.HealthFacts;
@@ -9,10 +12,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.Progress;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.DecisionWatch;
-import dev.holdfast.node.cluster.NodeConfig;
 import dev.holdfast.node.disk.NodeDisks;
-import dev.holdfast.node.disk.SlowDisk;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.replication.CopyStatus;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.Requires;

@@ -1,5 +1,6 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.node.Incarnation;
@@ -18,7 +19,6 @@ import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.RecoveryService;
 import dev.holdfast.schemas.TopicCatalogue;

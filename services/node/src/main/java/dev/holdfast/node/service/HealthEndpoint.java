@@ -1,7 +1,7 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.node.agent.Agent;
-import dev.holdfast.node.cluster.NodeConfig;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;

@@ -1,10 +1,10 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.node.agent.DecisionWatch;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;

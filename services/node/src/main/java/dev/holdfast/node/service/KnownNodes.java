@@ -1,15 +1,15 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.AppliedAddresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.AppliedAddresses;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.process.HostsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

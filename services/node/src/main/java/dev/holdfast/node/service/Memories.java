@@ -1,11 +1,11 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.qemu.MemoryFolder;
 import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
-import dev.holdfast.node.cluster.NodeFolder;
 import dev.holdfast.recovery.MemoryMoves;
 import dev.holdfast.recovery.machine.QemuProgram;
 import dev.holdfast.replication.Owner;

@@ -1,5 +1,11 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
@@ -26,13 +32,7 @@ import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.GuardWatch;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.MachineIdentity;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import dev.holdfast.node.disk.NodeDisks;
-import dev.holdfast.node.security.Access;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumSettings;
 import dev.holdfast.replication.CopyStatus;

@@ -1,15 +1,15 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.node.NodeService;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.KafkaClients;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.cluster.Ports;
 import dev.holdfast.node.requests.RequestServer;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
@@ -57,7 +57,7 @@ public final class NodeServices implements NodeService {
 
     /**
      * @param services which of them; a broker among them is somebody else's
-     * @throws dev.holdfast.node.cluster.InvalidConfig if a file is missing that the configuration names
+     * @throws dev.holdfast.cluster.config.InvalidConfig if a file is missing that the configuration names
      */
     public NodeServices(NodeConfig config, NodeFolder folder, Set<ServiceName> services) {
         this.config = config;

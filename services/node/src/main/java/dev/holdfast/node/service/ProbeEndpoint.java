@@ -1,8 +1,8 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.DecisionWatch;
-import dev.holdfast.node.cluster.NodeConfig;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;

@@ -1,6 +1,6 @@
 package dev.holdfast.node.service;
 
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumStatus;
 import io.micronaut.context.annotation.Context;

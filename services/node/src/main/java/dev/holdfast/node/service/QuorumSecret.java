@@ -1,6 +1,6 @@
 package dev.holdfast.node.service;
 
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,20 +1,20 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.config.ReplicationConfig;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.cluster.ssh.SshSettings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.messaging.security.PeerTls;
-import dev.holdfast.node.cluster.InvalidConfig;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.cluster.Ports;
-import dev.holdfast.node.cluster.ReplicationConfig;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.replication.Stall;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.replication.transport.SshLogins;
 import dev.holdfast.replication.transport.SshRoute;
-import dev.holdfast.replication.transport.SshSettings;
 import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.replication.transport.TlsRoute;
 import java.net.InetSocketAddress;
@@ -39,7 +39,7 @@ final class Routes {
     private volatile NodeConfig config;
     private volatile Timing timing;
 
-    /** @throws dev.holdfast.node.cluster.InvalidConfig if a key is missing or others may read it */
+    /** @throws dev.holdfast.cluster.config.InvalidConfig if a key is missing or others may read it */
     Routes(NodeConfig config, NodeFolder folder) {
         this.config = config;
         this.timing = Timing.named(config.cluster().profile());

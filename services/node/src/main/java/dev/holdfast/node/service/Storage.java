@@ -1,11 +1,11 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.encoding.SchemaIds;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import dev.holdfast.node.staging.StagedVolume;
 import dev.holdfast.recovery.GuestVolumes;
 import dev.holdfast.replication.volume.DirectoryDriver;

@@ -1,5 +1,7 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.ReplicaReport;
@@ -17,9 +19,7 @@ import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
-import dev.holdfast.node.cluster.NodeFolder;
 import dev.holdfast.node.disk.OlderVolumes;
-import dev.holdfast.node.security.ServiceName;
 import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.ReplicationService;

@@ -1,14 +1,14 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.node.Processes;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ClusterInit;
-import dev.holdfast.node.cluster.FreeNet;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.node.init.ClusterInit;
+import dev.holdfast.node.init.FreeNet;
 import dev.holdfast.node.links.LinksClient;
-import dev.holdfast.node.process.HostsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

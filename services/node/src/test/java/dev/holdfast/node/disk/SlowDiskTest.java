@@ -2,6 +2,7 @@ package dev.holdfast.node.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.wire.SlowDisk;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package dev.holdfast.node.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.node.Processes;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.FreeNet;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.Ports;
+import dev.holdfast.node.init.FreeNet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;

@@ -2,8 +2,8 @@ package dev.holdfast.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.node.Processes;
-import dev.holdfast.node.cluster.ClusterFolder;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

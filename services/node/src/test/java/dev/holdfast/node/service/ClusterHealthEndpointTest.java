@@ -2,6 +2,7 @@ package dev.holdfast.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.decide.DecisionMaker;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
@@ -29,7 +30,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.Progress;
 import dev.holdfast.core.state.Replication;
-import dev.holdfast.node.disk.SlowDisk;
 import dev.holdfast.node.service.ClusterHealthEndpoint.Seen;
 import dev.holdfast.replication.CopyStatus;
 import java.time.Duration;

@@ -2,15 +2,15 @@ package dev.holdfast.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.node.cluster.Addresses;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.ClusterFolder;
-import dev.holdfast.node.cluster.ConfigFile;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
-import dev.holdfast.node.process.HostsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.holdfast.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.node.cluster.NodeFolder;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.holdfast.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.SchemaIds;
-import dev.holdfast.node.cluster.ClusterConfig;
-import dev.holdfast.node.cluster.Net;
-import dev.holdfast.node.cluster.NodeConfig;
-import dev.holdfast.node.cluster.NodeFolder;
 import dev.holdfast.node.staging.StagedVolume;
 import dev.holdfast.recovery.GuestVolumes.Problem;
 import dev.holdfast.replication.volume.Pause;

@@ -1,5 +1,6 @@
 package dev.holdfast.replication.transport;
 
+import dev.holdfast.cluster.ssh.BadSetting;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;

@@ -1,5 +1,7 @@
 package dev.holdfast.replication.transport;
 
+import dev.holdfast.cluster.ssh.BadSetting;
+import dev.holdfast.cluster.ssh.SshSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

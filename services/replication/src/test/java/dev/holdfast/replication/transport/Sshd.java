@@ -1,5 +1,6 @@
 package dev.holdfast.replication.transport;
 
+import dev.holdfast.cluster.ssh.SshSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -1,0 +1,23 @@
+package dev.holdfast.lab.bench;
+
+/**
+ * Runs that are compared with each other.
+ *
+ * @param profile timing profile of the cluster
+ * @param pull owner, worst, or the name of a node
+ * @param how kill or silence
+ * @param guest its kind, as {@code demo --guest} calls it
+ * @param storage directory or zfs
+ */
+record Scenario(String profile, String pull, String how, String guest, String storage) {
+
+    /** What runs there and where its data is. */
+    String what() {
+        return guest + (storage.equals("directory") ? "" : " on " + storage);
+    }
+
+    @Override
+    public String toString() {
+        return profile + ", " + what() + ", " + pull + " by " + how;
+    }
+}

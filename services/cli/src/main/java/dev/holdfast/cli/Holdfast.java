@@ -1,0 +1,182 @@
+package dev.holdfast.cli;
+
+import dev.holdfast.cli.verb.Root;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.OutputFormat;
+import dev.holdfast.view.output.Reason;
+import dev.holdfast.view.output.Wording;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.ServiceLoader;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** The root of all commands. */
+@Command(
+        name = "./holdfast",
+        versionProvider = Version.class,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Keeps guests running on a cluster of nodes whose only clock is its log.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast up                         start three nodes, or the cluster that is in the folder",
+            "  ./holdfast create clinic              make a cluster of this machine and two others",
+            "  ./holdfast guest add db.yaml          have a guest kept running",
+            "  ./holdfast status                     what runs where, and why not",
+            "  ./holdfast replicas                   where its copies are, and how old",
+            "  ./holdfast doctor                     what is not as it should be",
+            "  ./holdfast node kill a                pull the plug of node a",
+            "  ./holdfast events --follow            watch what the cluster decides",
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done",
+            "1:refused by the cluster, or failed",
+            "2:wrong command line, file or name; nothing was changed",
+            "3:no cluster, none that answers, or no quorum",
+        })
+public final class Holdfast implements Runnable, Root {
+
+    private static final String DEFAULT_DATA = "holdfast-data";
+    private static final String DEBUG = "HOLDFAST_DEBUG";
+    /** The widest line of the texts below commands; what is narrower would break them in odd places. */
+    private static final int HELP_WIDTH = 115;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = {"-d", "--data"},
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "Folder of the cluster. Default: $HOLDFAST_DATA, or ./" + DEFAULT_DATA)
+    private Path data;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            scope = ScopeType.INHERIT,
+            defaultValue = "text",
+            description = "text for people, json (one object per line) or tsv for scripts. Default: ${DEFAULT-VALUE}")
+    private OutputFormat format = OutputFormat.TEXT;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Show this help.")
+    private boolean help;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Show the version.")
+    private boolean version;
+
+    @Override
+    public Path data() {
+        if (data != null) {
+            return data;
+        }
+        String named = System.getenv("HOLDFAST_DATA");
+        return Path.of(named == null || named.isBlank() ? DEFAULT_DATA : named);
+    }
+
+    @Override
+    public boolean isDataNamed() {
+        String named = System.getenv("HOLDFAST_DATA");
+        return data != null || named != null && !named.isBlank();
+    }
+
+    @Override
+    public OutputFormat format() {
+        return format;
+    }
+
+    @Override
+    public CommandLine newCommandLine() {
+        return commandLine();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "Missing command");
+    }
+
+    /** The whole command line, ready to execute. */
+    public static CommandLine commandLine() {
+        CommandLine line = new CommandLine(new Holdfast());
+        line.setCommandName(Wording.here(line.getCommandName()));
+        List<CommandLine> registered = ServiceLoader.load(TopCommand.class).stream()
+                .map(command -> new CommandLine(command.get()))
+                .toList();
+        registered.stream().filter(command -> !Laboratory.owns(command)).forEach(line::addSubcommand);
+        addShort(line, "nodes", "node", "list");
+        addShort(line, "guests", "guest", "list");
+        addShort(line, "accept-loss", "guest", "accept-loss");
+        Laboratory.commandsAmong(registered).forEach(line::addSubcommand);
+        spaceOut(line.getCommandSpec());
+        return line.setCaseInsensitiveEnumValuesAllowed(true)
+                .setAbbreviatedOptionsAllowed(false)
+                .setUsageHelpLongOptionsMaxWidth(30)
+                .setParameterExceptionHandler(Holdfast::wrongUsage)
+                .setExecutionExceptionHandler(Holdfast::failed);
+    }
+
+    /** The same headings in every help text. */
+    private static void spaceOut(CommandSpec spec) {
+        spec.usageMessage()
+                .descriptionHeading("%n")
+                .parameterListHeading("%n")
+                .optionListHeading("%nOptions:%n")
+                .commandListHeading("%nCommands:%n")
+                .width(HELP_WIDTH)
+                .autoWidth(false);
+        if (spec.usageMessage().footerHeading().isEmpty()) {
+            spec.usageMessage().footerHeading("%n");
+        }
+        spec.usageMessage().footer(Arrays.stream(spec.usageMessage().footer()).map(Wording::here).toArray(String[]::new));
+        spec.usageMessage().description(
+                Arrays.stream(spec.usageMessage().description()).map(Wording::here).toArray(String[]::new));
+        spec.subcommands().values().forEach(each -> spaceOut(each.getCommandSpec()));
+    }
+
+    private static void addShort(CommandLine line, String name, String group, String verb) {
+        CommandLine shorter = new CommandLine(line.getSubcommands().get(group).getSubcommands().get(verb).getCommand().getClass());
+        shorter.getCommandSpec().usageMessage().description("Short for '" + group + " " + verb + "'.");
+        line.addSubcommand(name, shorter);
+    }
+
+    /** The error, what was probably meant, and where the help is; not the help itself, which would hide the error. */
+    private static int wrongUsage(ParameterException wrong, String[] args) {
+        CommandLine line = wrong.getCommandLine();
+        line.getErr().println("holdfast: " + Wording.here(wrong.getMessage()));
+        CommandLine.UnmatchedArgumentException.printSuggestions(wrong, line.getErr());
+        line.getErr().println("Try '" + line.getCommandSpec().qualifiedName() + " --help'.");
+        return ExitCode.USAGE;
+    }
+
+    /** One line. Where an error came from is for those who mend the program. */
+    private static int failed(Exception failed, CommandLine line, CommandLine.ParseResult parsed) {
+        line.getOut().flush();
+        boolean isDebugged = System.getenv(DEBUG) != null;
+        line.getErr().println("holdfast: " + switch (failed) {
+            case Failure expected -> Wording.here(expected.getMessage());
+            case UncheckedIOException unreadable -> unreadable.getMessage() + ": " + Reason.of(unreadable.getCause());
+            default -> "unexpected error: " + failed + (isDebugged ? "" : ". With " + DEBUG + "=1 it says where, for a report");
+        });
+        if (isDebugged) {
+            failed.printStackTrace(line.getErr());
+        }
+        return failed instanceof Failure known ? known.exitCode() : ExitCode.FAILED;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.holdfast.cli.access;
+
+import dev.holdfast.cli.security.AccessLog;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.read.ClusterAccess;
+
+/** A command by which the administrator changes the access list. */
+abstract class AccessVerb extends Verb {
+
+    @Override
+    public final Integer call() {
+        ClusterConfig config = SecurityList.secureConfig(config(), data());
+        try (ClusterAccess access = administratorAccess()) {
+            change(new AccessLog(access, new ClusterFolder(data()), config, screen()::progress));
+        }
+        return ExitCode.OK;
+    }
+
+    abstract void change(AccessLog log);
+
+    final ClusterSecrets secrets() {
+        return new ClusterFolder(data()).secrets();
+    }
+}

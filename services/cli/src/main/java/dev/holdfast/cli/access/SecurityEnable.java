@@ -1,0 +1,81 @@
+package dev.holdfast.cli.access;
+
+import dev.holdfast.cli.closing.Closing;
+import dev.holdfast.cli.closing.ClosingStage;
+import dev.holdfast.cli.closing.HostNodes;
+import dev.holdfast.cli.closing.MachineNodes;
+import dev.holdfast.cli.closing.Nodes;
+import dev.holdfast.cli.join.Lobby;
+import dev.holdfast.cli.join.LocalMachine;
+import dev.holdfast.cli.join.Startup;
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cli.security.Tightening;
+import dev.holdfast.cli.verb.Heap;
+import dev.holdfast.cli.verb.SetupVerb;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.SettingsReader;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Closes a cluster that was made open. */
+@Command(
+        name = "enable",
+        description = {
+            "Turn access control on in a cluster that was made without.",
+            "All nodes and guests restart once, and keep their data. For a cluster of machines it prints a 'join' line to run on each "
+                    + "other machine. If it is interrupted, run it again.",
+            "A cluster that has access control gets the rules of this release, without a restart."
+        })
+final class SecurityEnable extends SetupVerb {
+
+    @Option(names = "--heap", paramLabel = "SIZE", description = "On one host: largest heap of each node, as for 'up'. Default: 256m")
+    private String heap;
+
+    @Override
+    public Integer call() {
+        ClusterConfig config = config();
+        ClusterFolder folder = currentFolder();
+        boolean wasOpen = !config.secure() || ClosingStage.of(folder) != ClosingStage.NONE;
+        Lobby lobby = new Lobby(screen());
+        String text = lobby.conclude(config.name(), () -> {
+            if (wasOpen) {
+                close(config, folder, lobby);
+                Startup.await(timeout(), _ -> tighten(folder, lobby));
+            } else {
+                tighten(folder, lobby);
+            }
+            return "Cluster " + config.name() + " has access control. Next: './holdfast security user add' lets people in by name.";
+        });
+        screen().result(text, Fields.of("name", config.name()).and("secure", true).and("wasOpen", wasOpen));
+        return ExitCode.OK;
+    }
+
+    private void close(ClusterConfig config, ClusterFolder folder, Lobby lobby) {
+        if (heap != null && config.reach() instanceof Addresses) {
+            throw Failure.badInput("--heap " + heap + ": the nodes have machines of their own, and keep their heap. Leave the option out");
+        }
+        try (LocalMachine here = new LocalMachine(screen()::progress)) {
+            Nodes nodes = switch (config.reach()) {
+                case Net _ -> new HostNodes(LocalCluster.open(folder.root(), Heap.options(heap)), lobby::say);
+                case Addresses _ -> new MachineNodes(folder, config, address(), here, lobby);
+            };
+            new Closing(folder, nodes, timeout(), lobby::say).run();
+        }
+    }
+
+    private void tighten(ClusterFolder folder, Lobby lobby) {
+        try (ClusterAccess access = administratorAccess()) {
+            if (!new SettingsReader(access).inForce().areRecordsSigned()) {
+                throw Failure.failed("closing is not complete. Run './holdfast security enable' on the machine where it was begun");
+            }
+            Tightening.apply(access, folder, config(), lobby::say);
+        }
+    }
+}

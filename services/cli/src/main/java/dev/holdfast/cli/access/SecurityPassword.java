@@ -1,0 +1,49 @@
+package dev.holdfast.cli.access;
+
+import dev.holdfast.cli.security.AccessLog;
+import dev.holdfast.cli.security.People;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.read.ClusterAccess;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Gives a user another password. */
+@Command(
+        name = "password",
+        description = {
+            "Give a user a new password, at once and without a restart of anything.",
+            "It is drawn at random and written to security/USER.password in this folder, and shown nowhere. Connections with "
+                    + "the old password end within 30 s."
+        })
+final class SecurityPassword extends Verb {
+
+    @Parameters(paramLabel = "USER", description = "A person's name, operator or auditor.")
+    private String user;
+
+    @Override
+    public Integer call() {
+        ClusterConfig config = SecurityList.secureConfig(config(), data());
+        String name = People.nameOf(user);
+        ClusterFolder folder = new ClusterFolder(data());
+        try (ClusterAccess access = administratorAccess()) {
+            new People(new AccessLog(access, folder, config, screen()::progress)).newPassword(name);
+        }
+        Path file = folder.secrets().passwordOf(name);
+        screen().result(name + " has a new password, in " + file, Fields.of("user", name).and("file", file.toString()));
+        return ExitCode.OK;
+    }
+
+    /** @throws Failure if it is none of the shared users */
+    static void requireUser(String user) {
+        if (!ClusterSecrets.USERS.contains(user)) {
+            throw Failure.badInput("USER '" + user + "': must be one of " + String.join(", ", ClusterSecrets.USERS));
+        }
+    }
+}

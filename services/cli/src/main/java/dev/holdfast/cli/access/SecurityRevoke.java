@@ -1,0 +1,88 @@
+package dev.holdfast.cli.access;
+
+import dev.holdfast.cli.security.AccessLog;
+import dev.holdfast.cli.security.Attempt;
+import dev.holdfast.cli.security.ShutOut;
+import dev.holdfast.cluster.security.Authority;
+import dev.holdfast.messaging.security.NodeCertificate;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Refuses a certificate or a machine. */
+@Command(
+        name = "revoke",
+        description = {
+            "Refuse a certificate, or a node's machine, for good. Its open connections end.",
+            "A machine that was shut out comes back only as a new one, by 'node replace'."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  ./holdfast security revoke dashboard.pem", "  ./holdfast security revoke --node b       b was stolen"})
+final class SecurityRevoke extends AccessVerb {
+
+    @Parameters(
+            paramLabel = "FILE|SERIAL",
+            arity = "0..1",
+            description = "The certificate, or its serial number as 'security list' shows it.")
+    private String certificate;
+
+    @Option(names = "--node", paramLabel = "NODE", description = "Every certificate of this node's machine.")
+    private String node;
+
+    @Override
+    void change(AccessLog log) {
+        if ((certificate == null) == (node == null)) {
+            throw Failure.badInput("name a certificate (FILE or SERIAL) or --node NODE, and only one of them");
+        }
+        if (node != null) {
+            ShutOut shutOut = new ShutOut(log);
+            shutOut.requireDispensable(node);
+            shutOut.machineOf(node);
+            screen().result("The machine of " + node + " is shut out. Next, with a new machine: ./holdfast node replace " + node,
+                    Fields.of("node", node).and("shutOut", true));
+            return;
+        }
+        BigInteger serial = Attempt.to("read " + certificate, this::serial);
+        String hex = serial.toString(16);
+        List<String> behind = log.change("certificate " + hex + " is revoked", list -> list.withRevoked(serial));
+        screen().result("Certificate " + hex + " is revoked.", Fields.of("serial", hex).and("notYetOn", behind));
+    }
+
+    private BigInteger serial() throws IOException {
+        BigInteger serial = named();
+        if (Authority.certificates(secrets().authority()).stream().anyMatch(each -> each.getSerialNumber().equals(serial))) {
+            throw Failure.badInput(certificate + " is the authority: './holdfast security authority renew' replaces it");
+        }
+        Path own = secrets().administratorIdentity();
+        if (Files.exists(own) && Authority.certificate(own).getSerialNumber().equals(serial)) {
+            throw Failure.badInput(certificate + " is the administrator's certificate in this folder: make a new one with "
+                    + "'./holdfast security renew', then revoke " + serial.toString(16));
+        }
+        return serial;
+    }
+
+    private BigInteger named() throws IOException {
+        if (Files.isRegularFile(Path.of(certificate))) {
+            X509Certificate read = Authority.certificate(Path.of(certificate));
+            NodeCertificate.of(read).ifPresent(ofNode -> {
+                throw Failure.badInput(certificate + " is of node " + ofNode.node() + ", which makes itself new ones. To shut its "
+                        + "machine out: --node " + ofNode.node());
+            });
+            return read.getSerialNumber();
+        }
+        // As OpenSSL prints it, too. Ours have 120 random bits.
+        String digits = certificate.replaceFirst("(?i)^(serial=|0x)", "").replaceAll("[:\\s]", "");
+        if (!digits.matches("\\p{XDigit}{20,32}")) {
+            throw Failure.badInput("'" + certificate + "': is no file, and no serial number as './holdfast security list' shows them");
+        }
+        return new BigInteger(digits, 16);
+    }
+}

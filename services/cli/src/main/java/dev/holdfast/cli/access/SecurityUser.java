@@ -1,0 +1,118 @@
+package dev.holdfast.cli.access;
+
+import dev.holdfast.cli.bringup.Users;
+import dev.holdfast.cli.security.AccessLog;
+import dev.holdfast.cli.security.Attempt;
+import dev.holdfast.cli.security.People;
+import dev.holdfast.cli.verb.Group;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.messaging.security.Role;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Listing;
+import dev.holdfast.view.read.ClusterAccess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** People and their roles. */
+@Command(
+        name = "user",
+        description = {
+            "Add, list and remove people, and set their roles.",
+            "look: read everything. operate: also start, stop and move guests. administrate: also say what runs and as whom."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./holdfast security user add nightshift --role operate",
+        subcommands = {SecurityUser.Add.class, SecurityUser.Show.class, SecurityUser.SetRole.class, SecurityUser.Remove.class})
+final class SecurityUser extends Group {
+
+    @Command(name = "add", description = "Add a person, with a password that is drawn at random.")
+    static final class Add extends AccessVerb {
+
+        @Parameters(paramLabel = "USER", description = "Letters, digits and dashes.")
+        private String user;
+
+        @Option(names = "--role", paramLabel = "ROLE", description = "look, operate or administrate. Default: look")
+        private Role role = Role.LOOK;
+
+        @Override
+        void change(AccessLog log) {
+            String name = People.nameOf(user);
+            new People(log).add(name, role);
+            screen().result("""
+                    %s has the role %s. Next: put these on their computer, and delete the password here.
+                      %s  as FOLDER/cluster.yaml
+                      %s  in FOLDER/security
+                      %s  in FOLDER/security
+                    There: HOLDFAST_USER=%s ./holdfast status --data FOLDER""".formatted(
+                            name, role, new ClusterFolder(data()).clusterYaml(), secrets().authority(), secrets().passwordOf(name), name),
+                    Fields.of("user", name).and("role", role.toString()).and("file", secrets().passwordOf(name).toString()));
+        }
+    }
+
+    @Command(name = "list", description = "List who has a password, with their roles.")
+    static final class Show extends Verb {
+
+        private record Row(String user, Role role, boolean shared) {}
+
+        private static final Listing<Row> LISTING = new Listing<Row>(
+                        row -> Fields.of("user", row.user()).and("role", row.role().toString()).and("shared", row.shared()))
+                .column("USER", Row::user)
+                .column("ROLE", row -> row.role().toString())
+                .column("NAME IN THE LOG", row -> row.shared() ? "as typed" : "proven");
+
+        @Override
+        public Integer call() {
+            SecurityList.secureConfig(config(), data());
+            List<Row> rows = new ArrayList<>();
+            try (ClusterAccess access = access()) {
+                AccessLog.inForce(access).people().forEach((name, person) -> rows.add(new Row(name, person.role(), false)));
+                Set<String> known = Attempt.to("ask for users", () -> Users.known(access.admin()));
+                ClusterSecrets.USERS.stream().filter(known::contains).forEach(name ->
+                        rows.add(new Row(name, name.equals(ClusterSecrets.OPERATOR) ? Role.ADMINISTRATE : Role.LOOK, true)));
+            }
+            screen().list(LISTING, rows);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "role", description = "Give a person another role.")
+    static final class SetRole extends AccessVerb {
+
+        @Parameters(index = "0", paramLabel = "USER", description = "Their name.")
+        private String user;
+
+        @Parameters(index = "1", paramLabel = "ROLE", description = "look, operate or administrate.")
+        private Role role;
+
+        @Override
+        void change(AccessLog log) {
+            String name = People.nameOf(user);
+            new People(log).setRole(name, role);
+            screen().result(name + " has the role " + role + ".", Fields.of("user", name).and("role", role.toString()));
+        }
+    }
+
+    @Command(name = "remove", description = "Remove a person, or the password of operator or auditor.")
+    static final class Remove extends AccessVerb {
+
+        @Parameters(paramLabel = "USER", description = "Their name.")
+        private String user;
+
+        @Override
+        void change(AccessLog log) {
+            String name = People.nameOf(user);
+            new People(log).remove(name);
+            screen().result(
+                    name + " has no password any more." + (ClusterSecrets.USERS.contains(name)
+                            ? " Certificates in that name stay valid: './holdfast security revoke' ends them." : ""),
+                    Fields.of("user", name).and("removed", true));
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.imports.TargetNode;
+import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.cluster.config.Reach;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Has a guest start for the first time where its data is. It is declared for that node alone: anywhere else it would begin without
+ * any. Once it has run there, the log knows whose data is the newest, and the other nodes may be allowed as well.
+ */
+final class FirstStart {
+
+    private static final Duration START_WITHIN = Duration.ofMinutes(5);
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final ClusterAccess access;
+    private final Operator operator;
+    private final Reach reach;
+    private final TargetNode node;
+    private final Screen screen;
+
+    private String toldReason;
+
+    FirstStart(ClusterAccess access, Operator operator, Reach reach, TargetNode node, Screen screen) {
+        this.access = access;
+        this.operator = operator;
+        this.reach = reach;
+        this.node = node;
+        this.screen = screen;
+    }
+
+    /**
+     * Whether an earlier import has declared it and was cut after that.
+     *
+     * @throws Failure if there is another guest of that name, no room for one more, or its node is off
+     */
+    boolean isDeclared(String guest) {
+        ClusterState state = new StateReader(access).read().map(PresentState::state)
+                .orElseThrow(() -> Failure.noAnswer("the cluster has decided nothing yet: try again in a moment"));
+        if (!state.node(node.name()).isLive()) {
+            throw Failure.failed("node %s is not running, and the guest is to start there: start it, or name another with --node"
+                    .formatted(node.name()));
+        }
+        return isDeclared(guest, state.guests());
+    }
+
+    boolean isDeclared(String guest, Map<String, GuestState> guests) {
+        GuestState known = guests.get(guest);
+        if (known == null) {
+            GuestAdd.requireRoom(guests.size());
+        }
+        if (known != null && !isTied(known.spec())) {
+            throw Failure.failed("there is a guest " + guest + " already: give this one another name with --name");
+        }
+        return known != null;
+    }
+
+    private boolean isTied(GuestSpec spec) {
+        return spec.nodes().allowed().equals(List.of(node.name()));
+    }
+
+    /**
+     * Declares it, waits until it runs, and lets the other nodes take it.
+     *
+     * @param wanted the guest as its file says; tied to the node alone, it is meant for all
+     * @return what holds now
+     * @throws Failure if it does not start; it stays declared, and says how to go on
+     */
+    String run(GuestSpec wanted) {
+        Map<String, GuestState> guests = guests();
+        GuestSpec addressed = new GuestAddresses(reach, guests.values()).addressed(wanted);
+        declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
+        if (wanted.requestedState() != RequestedState.STARTED) {
+            return "%s is declared and not started, as its file says. Once it has run on %s: %s"
+                    .formatted(wanted.name(), node.name(), opening(wanted.name()));
+        }
+        awaitStarted(wanted.name());
+        declare(isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed);
+        return "%s runs on %s. Other nodes may take it once they hold a copy: './holdfast replicas' shows the first ones coming."
+                .formatted(wanted.name(), node.name());
+    }
+
+    private void declare(GuestSpec spec) {
+        Operator.Answer answer = operator.declare(spec);
+        if (!answer.accepted()) {
+            throw Failure.failed("refused: " + answer.text());
+        }
+    }
+
+    private void awaitStarted(String guest) {
+        screen.progress(guest + " starts on " + node.name());
+        boolean started = Waiting.until(() -> hasStarted(guests().get(guest)), START_WITHIN, LOOK);
+        if (!started) {
+            throw Failure.failed("%s has not started within %d minutes; it is tied to node %s until it has. './holdfast status' says why."
+                    .formatted(guest, START_WITHIN.toMinutes(), node.name()) + " Run the same command again, or once it runs: "
+                    + opening(guest));
+        }
+    }
+
+    private boolean hasStarted(GuestState guest) {
+        if (guest == null) {
+            return false;
+        }
+        if (guest.phase() instanceof GuestPhase.Errored errored) {
+            throw Failure.failed("%s does not start on %s: %s. Mend it, './holdfast guest clear %s', and run the same command again"
+                    .formatted(guest.name(), node.name(), errored.reason(), guest.name()));
+        }
+        String reason = guest.waiting() == null ? null : guest.waiting().reason() + " " + guest.waiting().refused();
+        if (reason != null && !Objects.equals(reason, toldReason)) {
+            screen.progress(guest.name() + " waits: " + reason);
+            toldReason = reason;
+        }
+        return guest.lastWriter() != null && guest.lastWriter().confirmed();
+    }
+
+    private static String opening(String guest) {
+        return "./holdfast guest set " + guest + " nodes.allowed=";
+    }
+
+    private Map<String, GuestState> guests() {
+        return new StateReader(access).read().map(present -> present.state().guests()).orElse(Map.of());
+    }
+}

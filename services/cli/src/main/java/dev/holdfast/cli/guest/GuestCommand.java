@@ -1,0 +1,27 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.verb.Group;
+import dev.holdfast.cli.verb.TopCommand;
+import picocli.CommandLine.Command;
+
+/** Everything about guests. */
+@Command(
+        name = "guest",
+        description = "Add, change, move and remove guests.",
+        subcommands = {
+            GuestList.class,
+            GuestShow.class,
+            GuestAdd.class,
+            GuestImport.class,
+            GuestSet.class,
+            GuestRemove.class,
+            GuestStart.class,
+            GuestStop.class,
+            GuestDisable.class,
+            GuestIgnore.class,
+            GuestSwitchover.class,
+            GuestClear.class,
+            GuestAcceptLoss.class,
+            GuestConsole.class,
+        })
+public final class GuestCommand extends Group implements TopCommand {}

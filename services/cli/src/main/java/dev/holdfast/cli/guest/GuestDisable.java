@@ -1,0 +1,18 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.read.Operator;
+import picocli.CommandLine.Command;
+
+/** Wants a guest stopped, whatever it is in. */
+@Command(
+        name = "disable",
+        description = "Want a guest stopped, and give up whatever it is in: its error, its move, what it waits for.")
+final class GuestDisable extends GuestChange {
+
+    @Override
+    protected Operator.Answer ask(Operator operator, String guest) {
+        return operator.ask(new OperatorCommand.RequestDisable(guest));
+    }
+}

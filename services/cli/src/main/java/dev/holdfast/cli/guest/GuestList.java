@@ -1,0 +1,23 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.overview.GuestLines;
+import dev.holdfast.view.overview.Overview;
+import dev.holdfast.view.overview.OverviewReader;
+import dev.holdfast.view.read.ClusterAccess;
+import picocli.CommandLine.Command;
+
+/** The guests, as the log shows them. */
+@Command(name = "list", description = "List the guests, as the log shows them.")
+final class GuestList extends Verb {
+
+    @Override
+    public Integer call() {
+        try (ClusterAccess access = access()) {
+            Overview overview = OverviewReader.read(access, true);
+            screen().list(GuestLines.listing(overview), overview.guests());
+            return ExitCode.OK;
+        }
+    }
+}

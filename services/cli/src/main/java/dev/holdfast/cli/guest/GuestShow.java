@@ -1,0 +1,62 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.verb.KnownGuest;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MaskedSpec;
+import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.output.Json;
+import dev.holdfast.view.output.Span;
+import dev.holdfast.view.overview.CopyLines;
+import dev.holdfast.view.overview.OverviewReader;
+import dev.holdfast.view.read.ClusterAccess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints a guest's specification. */
+@Command(
+        name = "show",
+        description = "Print the specification in force, as a file that 'guest add' accepts. Passwords are masked.")
+final class GuestShow extends Verb {
+
+    @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
+    private String guest;
+
+    @Option(names = "--with-passwords", description = "Do not mask passwords. 'guest add --replace' does not need them.")
+    private boolean withPasswords;
+
+    @Override
+    public Integer call() {
+        try (ClusterAccess access = access()) {
+            GuestState known = KnownGuest.named(access, guest);
+            GuestSpec spec = known.spec().requested(known.requested());
+            GuestSpec shown = withPasswords ? spec : MaskedSpec.of(spec);
+            if (!shown.equals(spec)) {
+                screen().progress("note: passwords are masked; --with-passwords shows them");
+            }
+            Map<String, Object> fields = SpecText.fields(shown);
+            if (!screen().isJson()) {
+                about(access, known).forEach(line -> screen().line("# " + line));
+            }
+            (screen().isJson() ? Json.line(fields) : SpecEdit.yaml(fields).stripTrailing()).lines().forEach(screen()::line);
+            return ExitCode.OK;
+        }
+    }
+
+    /** What is not in the specification and matters most; as comments, so that the file stays one. */
+    private static List<String> about(ClusterAccess access, GuestState known) {
+        List<String> lines = new ArrayList<>();
+        OverviewReader.readCopies(access).recoveryPoint(known).ifPresent(age ->
+                lines.add("RPO now: the newest copy on another node is " + Span.of(age) + " old"));
+        if (known.replication().isPaused()) {
+            lines.add("WARNING: " + CopyLines.paused(known.replication().hold()) + ", the RPO grows");
+        }
+        return lines;
+    }
+}

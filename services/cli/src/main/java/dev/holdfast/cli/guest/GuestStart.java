@@ -1,0 +1,18 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.read.Operator;
+import picocli.CommandLine.Command;
+
+/** Wants a guest running. */
+@Command(
+        name = "start",
+        description = "Want a guest running.")
+final class GuestStart extends GuestChange {
+
+    @Override
+    protected Operator.Answer ask(Operator operator, String guest) {
+        return operator.ask(new OperatorCommand.RequestStart(guest));
+    }
+}

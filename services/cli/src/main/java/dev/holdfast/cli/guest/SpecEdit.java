@@ -1,0 +1,112 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.view.Failure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+
+/**
+ * Changes fields of a specification by name, {@code replication.interval=5s}. The result is read again as a file, so
+ * that one set of rules and sentences holds for both.
+ */
+final class SpecEdit {
+
+    private static final Set<String> NOTHING = Set.of("", "~", "null");
+
+    private final Map<String, Object> fields;
+    private final String guest;
+    private final List<String> command;
+
+    SpecEdit(GuestSpec spec) {
+        this.fields = SpecText.fields(spec);
+        this.guest = spec.name();
+        this.command = spec.command();
+    }
+
+    /** As in a file, what is in quotes is text whatever it looks like, and they are no part of it. */
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+
+    /**
+     * Sets one field; an empty value takes it out, so that its default holds.
+     *
+     * @param assignment {@code KEY=VALUE}, the value as in a file
+     * @throws Failure if it is no assignment, or sets what cannot be changed
+     */
+    SpecEdit set(String assignment) {
+        int equals = assignment.indexOf('=');
+        if (equals < 1) {
+            throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example replication.interval=5s");
+        }
+        List<String> path = List.of(assignment.substring(0, equals).split("\\.", 2));
+        if (path.equals(List.of("name"))) {
+            throw Failure.badInput("name cannot be changed: remove the guest and add it under its new name");
+        }
+        if (path.equals(List.of("requestedState"))) {
+            throw Failure.badInput("requestedState is set with 'guest start', 'stop', 'disable' and 'ignore'");
+        }
+        String text = assignment.substring(equals + 1);
+        boolean isVariable = path.size() == 2 && path.getFirst().equals("environment") && !text.isEmpty();
+        put(path, isVariable && !QUOTED.matcher(text).matches() ? text : value(assignment, text));
+        return this;
+    }
+
+    /**
+     * The changed specification.
+     *
+     * @throws Failure with every rule that it breaks
+     */
+    GuestSpec done() {
+        return SpecText.accepted(GuestSpecFile.parse(guest, yaml(fields), command));
+    }
+
+    static String yaml(Map<String, Object> fields) {
+        return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build()).dumpToString(fields);
+    }
+
+    private void put(List<String> path, Object value) {
+        Map<String, Object> section = fields;
+        if (path.size() > 1) {
+            section = sectionNamed(path.getFirst());
+        }
+        if (value == null) {
+            section.remove(path.getLast());
+        } else {
+            section.put(path.getLast(), value);
+        }
+    }
+
+    private Map<String, Object> sectionNamed(String name) {
+        Object section = fields.computeIfAbsent(name, any -> new LinkedHashMap<String, Object>());
+        if (!(section instanceof Map<?, ?>)) {
+            throw Failure.badInput(name + " has no fields below it: set it as a whole, " + name + "=VALUE");
+        }
+        @SuppressWarnings("unchecked") // all maps in here were made above or by SpecText, with names as keys
+        Map<String, Object> known = (Map<String, Object>) section;
+        return known;
+    }
+
+    /** Text as a file would hold it: a list or mapping in flow style, a scalar otherwise, which stays as it is typed. */
+    private static Object value(String assignment, String text) {
+        if (NOTHING.contains(text)) {
+            return null;
+        }
+        try {
+            // Without types: as a number 15.10 would be 15.1.
+            return new Load(LoadSettings.builder().setSchema(new FailsafeSchema()).build()).loadFromString(text);
+        } catch (YamlEngineException malformed) {
+            throw Failure.badInput("'" + assignment + "' has no readable value: "
+                    + malformed.getMessage().lines().findFirst().orElse("not YAML"));
+        }
+    }
+}

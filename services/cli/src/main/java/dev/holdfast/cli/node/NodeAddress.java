@@ -1,0 +1,90 @@
+package dev.holdfast.cli.node;
+
+import dev.holdfast.cli.local.AddressFiles;
+import dev.holdfast.cli.local.ClusterFile;
+import dev.holdfast.cli.local.NodeHere;
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Gives a node another address. */
+@Command(
+        name = "address",
+        description = {
+            "Move a node to another address.",
+            "Add the address to its machine first, and keep the old one until all nodes have moved. Its guests move away, it restarts "
+                    + "on the new address, and the command returns when it is in sync."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  holdfast node address b 10.1.0.12",
+            "  holdfast node address b 10.1.0.12 --local    only in the files on this machine",
+        })
+final class NodeAddress extends Verb {
+
+    @Parameters(index = "0", paramLabel = "NODE", description = "The node.")
+    private String node;
+
+    @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its new IPv4 address. A name is resolved once, here.")
+    private String given;
+
+    @Option(names = "--local", description = "Change only the files on this machine, for when it cannot reach the log.")
+    private boolean local;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            defaultValue = "5m",
+            converter = DurationOption.class,
+            description = "How long to wait for each step: guests moved, node in sync. Default: ${DEFAULT-VALUE}")
+    private Duration wait;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        ClusterConfig config = config();
+        knownNode(node);
+        if (config.reach() instanceof Net) {
+            throw Failure.badInput("all nodes of this cluster are on this host: they have no addresses of their own to change");
+        }
+        String address = MachineAddress.of(node, given, config);
+        AddressFiles files = new AddressFiles(ClusterFile.isIn(data()) ? data() : NodeHere.FOLDERS, config.clusterId());
+        Fields fields = Fields.of("node", node).and("address", address);
+        if (local) {
+            List<String> written = Stream.concat(files.setInCluster(node, address).stream(), files.setInNodes(node, address).stream())
+                    .map(Path::toString).toList();
+            screen().result(node + " is at " + address + " in " + String.join(", ", written)
+                    + ". If a node runs on this machine, restart it.", fields.and("files", written));
+            return ExitCode.OK;
+        }
+        try (ClusterAccess access = access()) {
+            AddressChange move = new AddressChange(access, config, node, address, screen()::progress);
+            Optional<Operator.Answer> refused = move.file(change, wait).filter(answer -> !answer.accepted());
+            if (refused.isPresent()) {
+                return Change.show(screen(), refused.get());
+            }
+            files.setInCluster(node, address);
+            move.awaitArrival(wait);
+        }
+        screen().result(node + " is at " + address + " and in sync.", fields.and("accepted", true));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.holdfast.cli.node;
+
+import dev.holdfast.cli.verb.Group;
+import dev.holdfast.cli.verb.TopCommand;
+import picocli.CommandLine.Command;
+
+/** Everything about single nodes. */
+@Command(
+        name = "node",
+        description = "List, start, stop, drain, kill, add, remove and replace nodes; run one in the foreground; make its key for ssh.",
+        subcommands = {
+            NodeList.class,
+            NodeRun.class,
+            NodeSshKey.class,
+            NodeStart.class,
+            NodeStop.class,
+            NodeDrain.class,
+            NodeMaintenance.class,
+            NodeKill.class,
+            NodeAdd.class,
+            NodeAddress.class,
+            NodeReplace.class,
+            NodeRemove.class,
+        })
+public final class NodeCommand extends Group implements TopCommand {}

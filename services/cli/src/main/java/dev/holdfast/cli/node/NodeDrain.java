@@ -1,0 +1,91 @@
+package dev.holdfast.cli.node;
+
+import dev.holdfast.cli.local.ClusterFile;
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
+import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.read.ClusterAccess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Moves a node's guests away before it is stopped, wherever it runs. */
+@Command(
+        name = "drain",
+        description = {
+            "Say that a node is about to be stopped, and wait until none of its guests needs it any more.",
+            "It stops nothing itself: whoever runs the node does that then, systemd for example. Until its next incarnation "
+                    + "the node takes no guests."
+        },
+        footer = "'node stop' does both.")
+final class NodeDrain extends Verb {
+
+    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Its name; or its folder, on its own machine.")
+    private String node;
+
+    @Option(
+            names = "--policy",
+            paramLabel = "POLICY",
+            defaultValue = "migrate",
+            description = "What becomes of its guests, as for 'node stop'. Default: ${DEFAULT-VALUE}")
+    private ShutdownPolicy policy;
+
+    @Option(names = "--reboot", description = "It comes back at once; for --policy conditional.")
+    private boolean reboot;
+
+    @Option(
+            names = "--drain-timeout",
+            paramLabel = "DURATION",
+            defaultValue = "2m",
+            converter = DurationOption.class,
+            description = "How long its guests may take to move, beside their stopGrace. Default: ${DEFAULT-VALUE}")
+    private Duration drainTimeout;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        NodeFolder folder = new NodeFolder(Path.of(node));
+        if (node.contains("/") && !Files.exists(folder.nodeYaml())) {
+            throw Failure.badInput("no node in " + folder.root() + ": name the folder that holds its node.yaml");
+        }
+        return Files.exists(folder.nodeYaml()) ? ofFolder(folder) : drain(access(), ClusterFile.requireNode(config(), node));
+    }
+
+    private int ofFolder(NodeFolder folder) {
+        try {
+            NodeConfig config = ConfigFile.readNode(folder.nodeYaml());
+            // systemd runs ExecStop also after the node has ended, and then sets these (systemd.exec(5)). The log may be gone with it.
+            if ("success".equals(System.getenv("SERVICE_RESULT")) && System.getenv("EXIT_CODE") != null) {
+                screen().result(config.node() + " has stopped already.", Fields.of("node", config.node()).and("drained", false));
+                return ExitCode.OK;
+            }
+            return drain(ClusterAccess.asNode(config, folder), config.node());
+        } catch (InvalidConfig unusable) {
+            throw Failure.badInput(unusable.getMessage());
+        }
+    }
+
+    private int drain(ClusterAccess made, String name) {
+        try (ClusterAccess access = made) {
+            new Drain(access, change.operator(access), screen()::progress)
+                    .run(new ShutdownNode(name, policy, reboot), drainTimeout);
+        }
+        screen().result(name + " may be stopped.", Fields.of("node", name).and("drained", true));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.holdfast.cli.node;
+
+import dev.holdfast.cli.bringup.SigningKeys;
+import dev.holdfast.cli.local.Replacing;
+import dev.holdfast.cli.security.AccessLog;
+import dev.holdfast.cli.security.ShutOut;
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.read.SettingsReader;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.KafkaException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Has another machine take the place of one that is lost. */
+@Command(
+        name = "replace",
+        description = {
+            "Have another machine take the place of one that is lost for good, with all that was on its disk.",
+            "The node must be fenced. Its copies are forgotten, the old machine is refused for ever, and a folder is "
+                    + "made for the new one, which gets copies before it may own a guest that has data."
+        },
+        footer = "Do not start the old machine again. Its disk may be looked at, and what is on it saved by hand.")
+final class NodeReplace extends Verb {
+
+    @Parameters(paramLabel = "NODE", description = "The node whose machine is lost.")
+    private String node;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        ClusterConfig config = config();
+        knownNode(node);
+        Replacing folder = new Replacing(data(), config, node);
+        folder.check();
+        MachineIdentity machine = MachineIdentity.fresh();
+        try (ClusterAccess access = administratorAccess()) {
+            ShutOut shutOut = new ShutOut(new AccessLog(access, new ClusterFolder(data()), config, screen()::progress));
+            if (config.secure()) {
+                shutOut.requireReplaceable(node);
+            }
+            Operator.Answer answer =
+                    change.operator(access).ask(new ReplaceNode(node, machine.machineId().toString()));
+            if (!answer.accepted()) {
+                return Change.show(screen(), answer);
+            }
+            screen().progress(answer.text());
+            if (config.secure()) {
+                shutOut.machineOf(node);
+                nameKey(access);
+            }
+            takeVote(access, config.idOf(node));
+            Optional<Path> aside = folder.make(machine);
+            String next = config.reach() instanceof Net
+                    ? "./holdfast node start " + node
+                    : "move " + data().resolve(node) + " to the machine " + config.addressOf(node)
+                            + " and run there: ./holdfast node run FOLDER/" + node;
+            screen().result(
+                    aside.map(path -> "The folder of the machine before is " + path + " now.\n").orElse("")
+                            + "Next: " + next,
+                    Fields.of("id", answer.id())
+                            .and("target", answer.target())
+                            .and("accepted", true)
+                            .and("answer", answer.text())
+                            .and("machine", machine.machineId().toString())
+                            .and("aside", aside.map(Path::toString).orElse(null))
+                            .and("next", next));
+            return ExitCode.OK;
+        }
+    }
+
+    /** The key that is lost with the machine signs nothing any more; the new machine's does. */
+    private void nameKey(ClusterAccess access) {
+        ClusterSettings present = new SettingsReader(access).inForce();
+        String key = SigningKeys.renewed(new ClusterFolder(data()).secrets(), node);
+        Operator.Answer answer = change.operator(access).change(
+                present.next(present.version(), present.timing(), change.who(), change.why()).withKey(node, key));
+        if (!answer.accepted()) {
+            throw Failure.failed("the log knows the new machine, but not its key: " + answer.text()
+                    + "; replace the node once more");
+        }
+        screen().progress(answer.text());
+    }
+
+    /** The disk that is lost has no vote among the brokers' controllers any more; the new one's asks for its own. */
+    private static void takeVote(ClusterAccess access, int id) {
+        try {
+            for (QuorumInfo.ReplicaState voter : access.admin().describeMetadataQuorum().quorumInfo().get().voters()) {
+                if (voter.replicaId() == id) {
+                    access.admin().removeRaftVoter(id, voter.replicaDirectoryId()).all().get();
+                }
+            }
+        } catch (ExecutionException | KafkaException failed) {
+            throw Failure.failed("the log knows the new machine, but the brokers do not give up the old one: "
+                    + failed.getMessage() + "; replace the node once more", failed);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw Failure.failed("interrupted; replace the node once more");
+        }
+    }
+}

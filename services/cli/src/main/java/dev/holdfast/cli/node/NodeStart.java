@@ -1,0 +1,52 @@
+package dev.holdfast.cli.node;
+
+import dev.holdfast.cli.bringup.BringUp;
+import dev.holdfast.cli.local.LocalAccess;
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.output.Fields;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Switches nodes on. */
+@Command(name = "start", description = "Start a node that is down, on the data it has. It joins by itself.")
+final class NodeStart extends Verb {
+
+    @Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes to start.")
+    private List<String> nodes;
+
+    @Option(names = "--no-wait", description = "Do not wait until they have joined.")
+    private boolean noWait;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            defaultValue = "2m",
+            converter = DurationOption.class,
+            description = "How long to wait until they have joined. Default: ${DEFAULT-VALUE}")
+    private Duration timeout;
+
+    @Override
+    public Integer call() {
+        LocalCluster cluster = cluster();
+        nodes.forEach(cluster::node);
+        List<String> started = nodes.stream().filter(cluster::startNode).toList();
+        Optional<String> awaited = LocalAccess.missingVoters(cluster).awaited();
+        boolean quorum = awaited.isEmpty();
+        if (!noWait && quorum) {
+            new BringUp(cluster, screen()::progress).await(nodes, timeout);
+        }
+        String names = String.join(", ", nodes);
+        screen().result(
+                (started.isEmpty() ? names + ": on already." : "Started: " + String.join(", ", started) + ".")
+                        + awaited.map(text -> " " + text + ".").orElse(""),
+                Fields.of("nodes", nodes).and("started", started).and("joined", !noWait && quorum));
+        return ExitCode.OK;
+    }
+}

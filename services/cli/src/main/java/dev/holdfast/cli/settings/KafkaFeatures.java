@@ -1,0 +1,36 @@
+package dev.holdfast.cli.settings;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.node.broker.FeatureLevels;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.KafkaException;
+
+/** Raises Kafka's own features to those of this release, as part of an upgrade. */
+final class KafkaFeatures {
+
+    private KafkaFeatures() {}
+
+    /** What came of it, as a sentence; empty if there was nothing to raise. Refused by Kafka while a broker is older. */
+    static String raise(ClusterConfig config, ClusterFolder folder) {
+        try (ClusterAccess access = ClusterAccess.asAdministrator(config, folder)) {
+            Map<String, Short> raised = FeatureLevels.raise(access.admin());
+            return raised.isEmpty() ? "" : "Kafka's features are those of this release now: " + raised;
+        } catch (ExecutionException refused) {
+            return stay(refused.getCause().getMessage());
+        } catch (KafkaException | Failure noAnswer) {
+            return stay(noAnswer.getMessage());
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw Failure.failed("interrupted");
+        }
+    }
+
+    private static String stay(String why) {
+        return "Kafka's features stay those of an older release, which does no harm: " + why
+                + ". Once that is seen to, 'schemas register' raises them";
+    }
+}

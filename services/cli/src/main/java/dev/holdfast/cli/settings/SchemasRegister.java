@@ -1,0 +1,196 @@
+package dev.holdfast.cli.settings;
+
+import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.encoding.RegisteredSchemas;
+import dev.holdfast.encoding.RegisteredSchemas.RegisteredSchema;
+import dev.holdfast.messaging.registry.RegistryAccess;
+import dev.holdfast.messaging.registry.RegistryClient;
+import dev.holdfast.messaging.registry.RegistryException;
+import dev.holdfast.schemas.PublishedSchema;
+import dev.holdfast.schemas.SchemaCatalogue;
+import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.NodeHttp;
+import dev.holdfast.view.read.StateReader;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Puts the schemas of this build in force: the last step of an upgrade. */
+@Command(
+        name = "register",
+        description = {
+            "Put the schemas of this release in force, once all nodes run it: from then on they write with them.",
+            "Until then they write with those of the release before, which every node can read, and a node can go back to it. It "
+                    + "is refused while a node does not know them. Kafka's own features are raised with them.",
+            "In a cluster with a registry they are registered there first, and the log keeps the ids it gives; nodes never ask "
+                    + "the registry."
+        })
+final class SchemasRegister extends Verb {
+
+    private static final Duration READ_WITHIN = Duration.ofSeconds(30);
+
+    @Option(names = "--without", paramLabel = "NODE", description = {
+        "Do not ask this node, which is off: it will not begin before it is upgraded. May be repeated."})
+    private List<String> without = List.of();
+
+    @Override
+    public Integer call() {
+        SchemaCatalogue catalogue = SchemaCatalogue.load();
+        ClusterConfig config = config();
+        without.forEach(this::knownNode);
+        try (ClusterAccess access = access()) {
+            without.forEach(node -> requireOff(access, node));
+            RegisteredSchemas before = access.registeredSchemas().orElseThrow(() -> Failure.noAnswer(
+                    "the first bring-up was not completed: './holdfast up' takes it up again"));
+            requireAllNodesKnow(config, newest(before, catalogue));
+            RegisteredSchemas given = config.registryUrl()
+                    .map(url -> registeredAt(url, catalogue, before.version() + 1))
+                    .orElseGet(() -> RegisteredSchemas.byContent(catalogue, before.version() + 1));
+            List<RegisteredSchema> fresh = fresh(before, given);
+            if (!fresh.isEmpty()) {
+                putInForce(access, config, before, fresh);
+            }
+            String features = KafkaFeatures.raise(config, new ClusterFolder(data()));
+            if (!features.isEmpty()) {
+                screen().progress(features);
+            }
+            screen().result(
+                    fresh.isEmpty()
+                            ? "nothing new: all " + given.schemas().size() + " schemas are in force"
+                            : fresh.size() + " schemas are in force now; nodes write with them within seconds",
+                    Fields.of("registryUrl", given.registryUrl())
+                            .and("schemas", given.schemas().size())
+                            .and("new", fresh.stream().map(RegisteredSchema::subject).toList()));
+            return ExitCode.OK;
+        }
+    }
+
+    /** Who does not answer here may still decide there, and could not read what the others write. */
+    private static void requireOff(ClusterAccess access, String node) {
+        new StateReader(access).read()
+                .map(present -> present.state().node(node))
+                .filter(NodeState::mayRunWhatItNames)
+                .ifPresent(known -> {
+                    throw Failure.failed("node " + node + " is " + known.liveness().name().toLowerCase(Locale.ROOT)
+                            + " by the word of the log, and cannot be left out: stop it first. Nothing was written");
+                });
+    }
+
+    private void putInForce(
+            ClusterAccess access, ClusterConfig config, RegisteredSchemas before, List<RegisteredSchema> fresh) {
+        String url = config.registryUrl().map(URI::toString).orElse("");
+        List<RegisteredSchema> all = new ArrayList<>(before.schemas());
+        all.addAll(fresh);
+        if (config.registryUrl().isPresent()) {
+            // Everybody must be able to read the registry's new ids before anybody writes with them.
+            write(access, new RegisteredSchemas(before.version(), url, all));
+            awaitRead(config, fresh.getLast().id());
+        }
+        write(access, new RegisteredSchemas(before.version() + 1, url, all));
+    }
+
+    /** A schema of this build that is not in force; empty if all are. Who knows one of a release knows all of it. */
+    private static Optional<PublishedSchema> newest(RegisteredSchemas before, SchemaCatalogue catalogue) {
+        return catalogue.subjects().stream()
+                .map(subject -> catalogue.versions(subject).getLast())
+                .filter(schema -> before.schemas().stream().noneMatch(known -> known.derivedId() == schema.id()))
+                .findFirst();
+    }
+
+    private void requireAllNodesKnow(ClusterConfig config, Optional<PublishedSchema> schema) {
+        if (schema.isEmpty()) {
+            return;
+        }
+        try (NodeHttp http = new NodeHttp()) {
+            for (String node : config.nodes()) {
+                if (!without.contains(node)) {
+                    requireKnown(node, schema.get(), http.get(config.addressOf(node), "/schemas/ids/" + schema.get().id()));
+                }
+            }
+        }
+    }
+
+    private static void requireKnown(String node, PublishedSchema schema, Optional<NodeHttp.Answer> answer) {
+        if (answer.isEmpty()) {
+            throw Failure.failed("node " + node + " does not say whether it knows " + schema.subject() + " version "
+                    + schema.version() + ": start it with this release first; or, if it is off, leave it out by '--without " + node
+                    + "', and upgrade it before it is started. Nothing was written");
+        }
+        if (answer.get().status() != 200) {
+            throw Failure.failed("node " + node + " runs an older release, which cannot read " + schema.subject() + " version "
+                    + schema.version() + ": upgrade it first. Nothing was written");
+        }
+    }
+
+    private void awaitRead(ClusterConfig config, int id) {
+        try (NodeHttp http = new NodeHttp()) {
+            for (String node : config.nodes()) {
+                boolean reads = without.contains(node) || Waiting.until(
+                        () -> http.get(config.addressOf(node), "/schemas/ids/" + id)
+                                .filter(found -> found.status() == 200)
+                                .isPresent(),
+                        READ_WITHIN);
+                if (!reads) {
+                    throw Failure.noAnswer("node " + node + " has not read the registry's new ids within " + READ_WITHIN.toSeconds()
+                            + " s: see to it, then register once more. Nothing is in force yet");
+                }
+            }
+        }
+    }
+
+    private static RegisteredSchemas registeredAt(URI url, SchemaCatalogue catalogue, long version) {
+        try (RegistryClient registry = new RegistryClient(url, RegistryAccess.of(System.getenv()))) {
+            return registry.register(catalogue, version);
+        } catch (RegistryException failed) {
+            throw Failure.failed(failed.getMessage() + ". Nothing was written; running nodes do not need the registry", failed);
+        }
+    }
+
+    /** An id that has another meaning now would make values unreadable that stand on the log. */
+    private static List<RegisteredSchema> fresh(RegisteredSchemas before, RegisteredSchemas given) {
+        List<RegisteredSchema> fresh = new ArrayList<>();
+        for (RegisteredSchema each : given.schemas()) {
+            RegisteredSchema known = before.schemas().stream()
+                    .filter(other -> other.derivedId() == each.derivedId())
+                    .findFirst()
+                    .orElse(null);
+            if (known == null) {
+                fresh.add(each);
+            } else if (known.id() != each.id()) {
+                throw Failure.failed("the registry gives the id " + each.id() + " to " + each.subject() + " version "
+                        + each.version() + ", and values on the log carry " + known.id() + " for it: it is another registry, or it "
+                        + "lost its data. Nothing was written");
+            }
+        }
+        return fresh;
+    }
+
+    private static void write(ClusterAccess access, RegisteredSchemas registered) {
+        try {
+            access.use(registered);
+            access.producer().send(access.encoder().record(
+                    TopicCatalogue.CLUSTER_SETTINGS, RegisteredSchemas.KEY, registered)).get();
+        } catch (IllegalArgumentException unusable) {
+            throw Failure.failed(unusable.getMessage(), unusable);
+        } catch (ExecutionException failed) {
+            throw Failure.noAnswer("it could not be written to the log: " + failed.getCause().getMessage());
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw Failure.failed("interrupted; register once more");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package dev.holdfast.cli.settings;
+
+import dev.holdfast.cli.verb.Group;
+import dev.holdfast.cli.verb.TopCommand;
+import picocli.CommandLine.Command;
+
+/** The cluster's settings. */
+@Command(
+        name = "settings",
+        description = "Show and change the cluster's settings.",
+        subcommands = {SettingsShow.class, SettingsSet.class})
+public final class SettingsCommand extends Group implements TopCommand {}

@@ -1,0 +1,80 @@
+package dev.holdfast.cli.setup;
+
+import dev.holdfast.cli.join.Creation;
+import dev.holdfast.cli.join.Greeting;
+import dev.holdfast.cli.join.Lobby;
+import dev.holdfast.cli.join.LocalMachine;
+import dev.holdfast.cli.join.Systemd;
+import dev.holdfast.cli.local.Blueprint;
+import dev.holdfast.cli.local.ClusterFile;
+import dev.holdfast.cli.local.NodeHere;
+import dev.holdfast.cli.local.UnitFolder;
+import dev.holdfast.cli.verb.SetupVerb;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a cluster of machines with one command on each. */
+@Command(
+        name = "create",
+        description = {
+            "Make a cluster of this machine and others, with access control.",
+            "Prints a 'join' line for the other machines, checks each of them, and starts all nodes under systemd."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./holdfast create clinic --dataset tank/holdfast")
+public final class CreateCommand extends SetupVerb implements TopCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the cluster: small letters, digits and dashes.")
+    private String name;
+
+    @Option(names = "--node", paramLabel = "NODE", description = "Name of this machine's node. Default: its host name")
+    private String node;
+
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Voters: 3, 5 or 7. Default: ${DEFAULT-VALUE}")
+    private int nodes;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "PROFILE",
+            defaultValue = "default",
+            description = "Timing: fast, default or careful. Default: ${DEFAULT-VALUE}")
+    private String profile;
+
+    @Option(
+            names = "--dataset",
+            paramLabel = "DATASET",
+            description = "Keep guests' volumes under this ZFS dataset of each machine. Default: plain directories")
+    private String dataset;
+
+    @Override
+    public Integer call() {
+        requireFolderOfUnit();
+        if (!Set.of(3, 5, 7).contains(nodes)) {
+            throw Failure.badInput("--nodes " + nodes + ": must be 3, 5 or 7. More machines can be invited later");
+        }
+        NodeHere.find().ifPresent(here -> {
+            throw Failure.badInput("this machine has node %s of cluster %s already. To add a machine: ./holdfast invite"
+                    .formatted(here.node(), here.cluster().name()));
+        });
+        Blueprint blueprint =
+                new Blueprint(name, Blueprint.of(nodes, profile).nodes(), profile, Optional.empty(), Optional.ofNullable(dataset), true);
+        Lobby lobby = new Lobby(screen());
+        try (LocalMachine here = new LocalMachine(screen()::progress)) {
+            Creation creation = new Creation(blueprint, Greeting.ofNew(node, address()), here, lobby);
+            Systemd.requireUnit();
+            String text = lobby.conclude(name, () -> creation.run(timeout()));
+            screen().result(text, Fields.of("name", name).and("nodes", ClusterFile.read(UnitFolder.FOLDER.root()).nodes()));
+            return ExitCode.OK;
+        } catch (InvalidConfig invalid) {
+            throw Failure.badInput(invalid.getMessage());
+        }
+    }
+}

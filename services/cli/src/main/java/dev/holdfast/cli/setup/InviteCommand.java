@@ -1,0 +1,56 @@
+package dev.holdfast.cli.setup;
+
+import dev.holdfast.cli.join.Enrolment;
+import dev.holdfast.cli.join.Lobby;
+import dev.holdfast.cli.verb.SetupVerb;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** Prints a code for one more machine. */
+@Command(
+        name = "invite",
+        description = {
+            "Print a 'join' line for one more machine, and wait for it.",
+            "The machine becomes a node without a vote. With 'join --replace NODE' it takes the place of a lost machine."
+        })
+public final class InviteCommand extends SetupVerb implements TopCommand {
+
+    @Override
+    public Integer call() {
+        ClusterConfig config = config();
+        if (config.reach() instanceof Net) {
+            throw Failure.badInput("all nodes of cluster " + config.name() + " are on this host. Add one with './holdfast node add'");
+        }
+        ClusterFolder folder = currentFolder();
+        Lobby lobby = new Lobby(screen());
+        Enrolment enrolment = new Enrolment(folder, config, lobby, command -> run(command, folder, lobby));
+        String text = lobby.conclude(config.name(), () -> enrolment.run(address(), timeout()));
+        screen().result(text, Fields.of("name", config.name()).and("node", lobby.members().getFirst().node()));
+        return ExitCode.OK;
+    }
+
+    /** Its result is not shown: that says how to move the folder by hand. */
+    private void run(List<String> command, ClusterFolder folder, Lobby lobby) {
+        List<String> words = new ArrayList<>(command);
+        words.addAll(List.of("--data", folder.root().toString(), "--why", "holdfast join", "--timeout", timeout().toSeconds() + "s"));
+        StringWriter progress = new StringWriter();
+        int code = root().newCommandLine()
+                .setOut(new PrintWriter(new StringWriter()))
+                .setErr(new PrintWriter(progress, true))
+                .execute(words.toArray(String[]::new));
+        if (code != ExitCode.OK) {
+            throw Failure.failed(progress.toString().replaceAll("(?m)^holdfast: ", "").strip() + "\nMend this, then invite again.");
+        }
+        progress.toString().lines().forEach(lobby::say);
+    }
+}

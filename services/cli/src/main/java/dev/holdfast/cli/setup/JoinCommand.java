@@ -1,0 +1,82 @@
+package dev.holdfast.cli.setup;
+
+import dev.holdfast.cli.closing.ClosingStage;
+import dev.holdfast.cli.join.Greeting;
+import dev.holdfast.cli.join.Joiner;
+import dev.holdfast.cli.join.LocalMachine;
+import dev.holdfast.cli.join.LocalNetwork;
+import dev.holdfast.cli.join.Systemd;
+import dev.holdfast.cli.local.NodeHere;
+import dev.holdfast.cli.local.UnitFolder;
+import dev.holdfast.cli.pairing.Invitation;
+import dev.holdfast.cli.pairing.JoinCode;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Fields;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Answers the code that another machine printed. */
+@Command(
+        name = "join",
+        description = "Join this machine to a cluster, with the line that 'create', 'invite' or 'security enable' printed.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast join 10.0.0.1 CODE",
+            "  ./holdfast join 10.0.0.1 CODE --replace b      take the place of the lost machine of node b",
+        })
+public final class JoinCommand extends Verb implements TopCommand {
+
+    @Parameters(index = "0", paramLabel = "MACHINE", description = "Address of the machine that printed the code.")
+    private String inviter;
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "CODE",
+            description = "The code. With - it is read from standard input, so that no list of processes shows it.")
+    private List<String> code;
+
+    @Option(names = "--node", paramLabel = "NODE", description = "Name of this machine's node. Default: its host name")
+    private String node;
+
+    @Option(names = "--replace", paramLabel = "NODE", description = "Take the place of this node's lost machine, at its address.")
+    private String replace;
+
+    @Option(
+            names = "--address",
+            paramLabel = "ADDRESS",
+            description = "IPv4 address or host name by which the others reach this machine. Default: its address on the way to MACHINE")
+    private String address;
+
+    @Override
+    public Integer call() {
+        requireFolderOfUnit();
+        if (node != null && replace != null) {
+            throw Failure.badInput("--node " + node + ": a replacement keeps the name " + replace + ". Leave --node out");
+        }
+        JoinCode parsed = JoinCode.parse(code.equals(List.of("-")) ? Objects.requireNonNullElse(IO.readln(), "") : String.join("", code));
+        Systemd.requireUnit();
+        if (ClosingStage.of(UnitFolder.FOLDER) != ClosingStage.NONE) {
+            throw Failure.failed("'./holdfast security enable' was begun on this machine. Run it here again, and join from the others");
+        }
+        try (LocalMachine here = new LocalMachine(screen()::progress)) {
+            InetSocketAddress to = new InetSocketAddress(LocalNetwork.resolve(inviter), Invitation.PORT);
+            Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address), here);
+            screen().result(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
+            return ExitCode.OK;
+        }
+    }
+
+    private Greeting greeting(String own) {
+        return NodeHere.find().map(Greeting::of).orElseGet(() -> replace == null
+                ? Greeting.ofNew(node, own)
+                : new Greeting(Greeting.Kind.REPLACEMENT, replace, own, "", false));
+    }
+}

@@ -1,0 +1,172 @@
+package dev.holdfast.cli.status;
+
+import dev.holdfast.audit.fold.Past;
+import dev.holdfast.cli.audit.JournalOption;
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cli.local.LocalNode;
+import dev.holdfast.cli.security.AccessReports;
+import dev.holdfast.cli.verb.Since;
+import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.cli.verb.Troubles;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.wire.SlowDisk;
+import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.message.PlainText;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Json;
+import dev.holdfast.view.output.Paragraph;
+import dev.holdfast.view.output.Wording;
+import dev.holdfast.view.overview.ClusterLines;
+import dev.holdfast.view.overview.GuestLines;
+import dev.holdfast.view.overview.NodeLines;
+import dev.holdfast.view.overview.Overview;
+import dev.holdfast.view.overview.OverviewReader;
+import dev.holdfast.view.overview.PastOverview;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Notice;
+import dev.holdfast.view.read.SlowDisks;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What runs where, and why not. */
+@Command(
+        name = "status",
+        description = "Show whether all is well, what is not, and what runs where, as the log shows it.",
+        footer = {
+            "Ages are log time: LAST BEAT is how long ago another node read the node's newest beat, REPLICAS how far",
+            "each replica lags behind its owner's newest beat, RPO the least of these of the present run: what the loss",
+            "of the guest's node would cost now. No clock of this machine is compared with them.",
+            "LAST OUTAGE is how long the guest did not answer, in real time, and what was lost.",
+            "POOL is what the ZFS pool of a node's volumes is fit for, and how much of it is used.",
+            "For a monitor: 'status --short' writes one sentence and exits with 0 only if all is well, with 1 if something",
+            "is not, with 3 if the cluster does not answer.",
+        })
+public final class StatusCommand extends Verb implements TopCommand {
+
+    @Mixin
+    private JournalOption journal;
+
+    @Option(
+            names = "--at",
+            paramLabel = "WHEN",
+            description = "As it was then, folded from the journal: a duration before now (10m), or a time.")
+    private String at;
+
+    @Option(names = "--short", description = "Write one sentence; the exit code is 0 only if all is well.")
+    private boolean isShort;
+
+    @Override
+    public Integer call() {
+        if (at != null || journal.isFile()) {
+            return showPast(at == null ? Instant.MAX : Since.parse("--at", at, Instant.now()));
+        }
+        ClusterConfig config = config();
+        if (config.reach() instanceof Net && cluster().isRunning() && !cluster().links().answers()) {
+            screen().progress("The links between the nodes do not run, so no node reaches another: './holdfast up' starts them.");
+        }
+        if (config.reach() instanceof Net) {
+            Troubles.of(cluster().nodes()).forEach(screen()::progress);
+        }
+        // Meanwhile: a machine that is off is waited for.
+        FutureTask<List<SlowDisk>> disks = new FutureTask<>(() -> SlowDisks.of(config));
+        Thread.ofVirtual().start(disks);
+        CompletableFuture<List<Notice>> notices =
+                CompletableFuture.supplyAsync(() -> isShort ? List.of() : Notice.of(config), Thread::startVirtualThread);
+        CompletableFuture<List<Finding>> certificates = CompletableFuture.supplyAsync(
+                () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()), Thread::startVirtualThread);
+        try (ClusterAccess access = access()) {
+            Overview overview = OverviewReader.read(access, !isShort)
+                    .reporting(Stream.concat(found(disks).stream(), certificates.join().stream()).toList());
+            return show(config.name(), overview, ClusterLines.when(overview), notices.join());
+        } catch (Failure failure) {
+            if (failure.exitCode() != ExitCode.NO_ANSWER) {
+                throw failure;
+            }
+            if (isShort) {
+                String headline = "NOT WELL: " + failure.getMessage() + ".";
+                screen().result(headline, Fields.of("name", config.name()).and("well", false).and("headline", headline));
+                return ExitCode.NO_ANSWER;
+            }
+            if (config.reach() instanceof Net) {
+                showPower(cluster());
+            }
+            throw failure;
+        }
+    }
+
+    private static List<Finding> found(FutureTask<List<SlowDisk>> disks) {
+        try {
+            return disks.get().stream().map(SlowDisk::finding).toList();
+        } catch (ExecutionException failed) {
+            throw Failure.failed("the nodes cannot be asked for their disks: " + failed.getCause().getMessage(), failed);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw Failure.failed("interrupted");
+        }
+    }
+
+    private int showPast(Instant moment) {
+        try (JournalSource source = journal.open(this)) {
+            PastOverview past = PastOverview.at(
+                    moment.equals(Instant.MAX) ? source.past() : source.past(moment), moment);
+            screen().progress("As of " + past.at() + ", journal entry " + past.entry());
+            return show(source.cluster(), past.overview(), past.at().toString(), List.of());
+        } catch (Past.BrokenJournal broken) {
+            throw Failure.failed(broken.getMessage(), broken);
+        }
+    }
+
+    private void showPower(LocalCluster cluster) {
+        if (cluster.isRunning()) {
+            screen().progress("On this host: " + cluster.nodes().stream()
+                    .map(StatusCommand::power)
+                    .collect(Collectors.joining(", ")));
+        }
+    }
+
+    private static String power(LocalNode node) {
+        return node.name() + (node.isOn() ? " on" : " off");
+    }
+
+    private int show(String name, Overview overview, String when, List<Notice> notices) {
+        if (isShort) {
+            ClusterHealth health = overview.health();
+            screen().result(PlainText.line(health.headline()), ClusterLines.fields(name, overview));
+            return health.isWell() ? ExitCode.OK : ExitCode.FAILED;
+        }
+        if (screen().isJson()) {
+            screen().line(Json.line(Fields.of("cluster", ClusterLines.fields(name, overview))
+                    .and("notices", notices.stream().map(Notice::fields).toList())
+                    .and("nodes", overview.nodes().stream().map(node -> NodeLines.fields(overview, node)).toList())
+                    .and("guests", overview.guests().stream().map(guest -> GuestLines.fields(overview, guest)).toList())));
+            return ExitCode.OK;
+        }
+        int width = Paragraph.width();
+        Stream.concat(ClusterLines.text(name, overview, when).stream(), notices.stream().map(Notice::sentence))
+                .flatMap(line -> Paragraph.lines(Wording.here(line), width, 4).stream())
+                .forEach(screen()::line);
+        screen().line("");
+        screen().list(NodeLines.listing(overview), overview.nodes());
+        screen().line("");
+        if (overview.guests().isEmpty()) {
+            screen().line(Wording.here("No guests. './holdfast guest add infra/examples/guest.yaml' adds one."));
+        } else {
+            screen().list(GuestLines.listing(overview), overview.guests());
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.holdfast.cli.verb;
+
+import dev.holdfast.core.message.PlainText;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Host;
+import dev.holdfast.view.read.Operator;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** Options of every command that changes the cluster through its log, and how the answer is shown. */
+public final class Change {
+
+    @Option(
+            names = "--who",
+            paramLabel = "NAME",
+            description = "Who asks, for the log. Default: user@host")
+    private String who = Host.userAndName();
+
+    @Option(
+            names = "--why",
+            paramLabel = "TEXT",
+            defaultValue = "by hand",
+            description = "Why, for the log. Default: ${DEFAULT-VALUE}")
+    private String why;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            defaultValue = "30s",
+            converter = DurationOption.class,
+            description = "How long to wait for the answer. Default: ${DEFAULT-VALUE}")
+    private Duration timeout;
+
+    public String who() {
+        return who;
+    }
+
+    public String why() {
+        return why;
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    public Operator operator(ClusterAccess access) {
+        return new Operator(access, who, why, timeout);
+    }
+
+    /** Shows what the log says and returns the exit code for it. */
+    public static int show(Screen screen, Operator.Answer answer) {
+        return show(screen, answer, List.of());
+    }
+
+    /** The same, with the fields that a running guest takes on only later. */
+    public static int show(Screen screen, Operator.Answer answer, List<String> atNextStart) {
+        Fields fields = Fields.of("id", answer.id())
+                .and("target", answer.target())
+                .and("accepted", answer.accepted())
+                .and("answer", answer.text());
+        if (!atNextStart.isEmpty()) {
+            fields.and("atNextStart", atNextStart);
+        }
+        if (answer.accepted() || screen.isJson()) {
+            screen.result(PlainText.line(answer.text()) + (atNextStart.isEmpty()
+                    ? "" : "; takes effect at the next start: " + String.join(", ", atNextStart)), fields);
+        } else {
+            screen.progress("holdfast: refused: " + PlainText.line(answer.text()));
+        }
+        return answer.accepted() ? ExitCode.OK : ExitCode.FAILED;
+    }
+}

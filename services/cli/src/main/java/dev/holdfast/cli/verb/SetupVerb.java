@@ -1,0 +1,54 @@
+package dev.holdfast.cli.verb;
+
+import dev.holdfast.cli.join.LocalNetwork;
+import dev.holdfast.cli.local.NodeHere;
+import dev.holdfast.cli.local.UnitFolder;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** What the commands that print a code have in common. */
+public abstract class SetupVerb extends Verb {
+
+    @Option(
+            names = "--address",
+            paramLabel = "ADDRESS",
+            description = "IPv4 address or host name by which the others reach this machine. Default: that of its node, or else that "
+                    + "of the interface with the default route")
+    private String address;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            defaultValue = "5m",
+            converter = DurationOption.class,
+            description = "How long nodes may take to start. Default: ${DEFAULT-VALUE}")
+    private Duration timeout;
+
+    protected final String address() {
+        return address != null ? address : NodeHere.find().map(NodeConfig::address).orElseGet(LocalNetwork::defaultAddress);
+    }
+
+    protected final Duration timeout() {
+        return timeout;
+    }
+
+    /** The cluster's folder. On a node's machine its cluster.yaml is brought up to date first: only node.yaml follows the log. */
+    protected final ClusterFolder currentFolder() {
+        ClusterConfig config = config();
+        if (isAnywhere()) {
+            return new ClusterFolder(data());
+        }
+        try {
+            ConfigFile.write(UnitFolder.FOLDER.clusterYaml(), config);
+            return UnitFolder.FOLDER;
+        } catch (IOException failed) {
+            throw new UncheckedIOException("cannot write " + UnitFolder.FOLDER.clusterYaml(), failed);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.holdfast.cli.verb;
+
+import dev.holdfast.cli.local.ClusterFile;
+import dev.holdfast.cli.local.LocalAccess;
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cli.local.NodeHere;
+import dev.holdfast.cli.local.UnitFolder;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.read.ClusterAccess;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** What every command that does something has in common: where its cluster is and where it writes. */
+public abstract class Verb implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    /** Whether the user said which folder that is. */
+    protected final boolean isDataNamed() {
+        return root().isDataNamed();
+    }
+
+    /** The folder of the cluster, whether there is one or not. On a node's machine that of the unit, unless another is meant. */
+    protected final Path data() {
+        return isAnywhere() || !UnitFolder.isInUse() ? root().data() : UnitFolder.FOLDER.root();
+    }
+
+    /** The folder for a new cluster: never that of this machine's node, unless it is named. */
+    protected final Path newData() {
+        return root().data();
+    }
+
+    /** @throws Failure if another folder is named than the one in which the unit looks for nodes */
+    protected final void requireFolderOfUnit() {
+        if (isDataNamed() && !new ClusterFolder(data()).equals(UnitFolder.FOLDER)) {
+            throw Failure.badInput("--data " + data() + ": systemd runs nodes in " + UnitFolder.FOLDER.root()
+                    + ". Leave out --data and HOLDFAST_DATA. To use another disk, mount it there");
+        }
+    }
+
+    /**
+     * The cluster in that folder, all of whose nodes are on this host.
+     *
+     * @throws dev.holdfast.view.Failure if there is none, or its nodes have machines of their own
+     */
+    protected final LocalCluster cluster() {
+        return LocalCluster.open(data());
+    }
+
+    /**
+     * What the cluster in that folder is, wherever its nodes are. On a machine that runs a node, and where nobody named a folder,
+     * the cluster of that node.
+     *
+     * @throws dev.holdfast.view.Failure if there is none
+     */
+    protected final ClusterConfig config() {
+        return (isAnywhere() ? Optional.<NodeConfig>empty() : NodeHere.find())
+                .map(NodeConfig::cluster)
+                .orElseGet(() -> ClusterFile.read(data()));
+    }
+
+    protected final boolean isAnywhere() {
+        return isDataNamed() || ClusterFile.isIn(root().data());
+    }
+
+    /**
+     * The way to that cluster's log, wherever its nodes are.
+     *
+     * @throws dev.holdfast.view.Failure if there is none, or all its nodes are off and it is this host's to know that
+     */
+    protected final ClusterAccess access() {
+        ClusterConfig config = config();
+        return switch (config.reach()) {
+            case Net net -> LocalAccess.to(cluster());
+            case Addresses addresses -> ClusterAccess.to(config, new ClusterFolder(data()));
+        };
+    }
+
+    /**
+     * As {@link #access}, as the administrator.
+     *
+     * @throws dev.holdfast.view.Failure also if this folder holds no certificate of the administrator
+     */
+    protected final ClusterAccess administratorAccess() {
+        ClusterConfig config = config();
+        if (config.reach() instanceof Net) {
+            LocalAccess.requireRunning(cluster());
+        }
+        return ClusterAccess.asAdministrator(config, new ClusterFolder(data()));
+    }
+
+    /**
+     * The journal of that cluster.
+     *
+     * @throws dev.holdfast.view.Failure as {@link #access}
+     */
+    public final JournalSource journal() {
+        return JournalSource.of(access(), config().name());
+    }
+
+    /**
+     * The name of one of its nodes.
+     *
+     * @throws dev.holdfast.view.Failure naming the nodes there are
+     */
+    protected final String knownNode(String name) {
+        return ClusterFile.requireNode(config(), name);
+    }
+
+    protected final Screen screen() {
+        return new Screen(spec.commandLine().getOut(), spec.commandLine().getErr(), root().format());
+    }
+
+    protected final CommandSpec spec() {
+        return spec;
+    }
+
+    protected final Root root() {
+        return (Root) spec.root().userObject();
+    }
+}

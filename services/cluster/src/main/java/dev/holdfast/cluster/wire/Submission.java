@@ -1,0 +1,60 @@
+package dev.holdfast.cluster.wire;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A record that somebody wants on the log.
+ *
+ * @param user empty, like the password, from a node: it shows its certificate
+ * @param value as on the topic; empty to remove what the key names
+ */
+public record Submission(String user, String password, String topic, String key, byte[] value) {
+
+    /** How long a node may take to write it to the log. */
+    public static final Duration WRITE_WITHIN = Duration.ofSeconds(10);
+    /** How long a client may take to send it. */
+    public static final Duration ASK_WITHIN = Duration.ofSeconds(10);
+
+    private static final int FORMAT = 1;
+    private static final int MOST_BYTES = 1 << 20;
+
+    public static Submission read(DataInputStream in) throws IOException {
+        if (in.readInt() != FORMAT) {
+            throw new IOException("no request of this release");
+        }
+        return new Submission(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), value(in));
+    }
+
+    private static byte[] value(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < 0 || length > MOST_BYTES) {
+            throw new IOException("a request of " + length + " bytes; the limit is " + MOST_BYTES);
+        }
+        byte[] value = in.readNBytes(length);
+        if (value.length < length) {
+            throw new EOFException();
+        }
+        return value;
+    }
+
+    void write(DataOutputStream out) throws IOException {
+        out.writeInt(FORMAT);
+        for (String text : List.of(user, password, topic, key)) {
+            out.writeUTF(text);
+        }
+        out.writeInt(value.length);
+        out.write(value);
+        out.flush();
+    }
+
+    /** Without the password. */
+    @Override
+    public String toString() {
+        return user + " on " + topic;
+    }
+}

@@ -1,2 +1,0 @@
-/** Keys, certificates and passwords of a cluster made with access control: who makes them, and where they are. */
-package dev.holdfast.node.security;

@@ -1,0 +1,104 @@
+package dev.holdfast.node.service;
+
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.security.NodeSecrets;
+import dev.holdfast.cluster.security.OwnCertificates;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.AccessTopic;
+import dev.holdfast.node.NodeService;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a node's folder {@code security} up to date: renews its certificates, and follows the access list on the log. */
+public final class AccessKeeper implements NodeService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AccessKeeper.class);
+    private static final Duration BETWEEN_RENEWALS = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+    private final NodeConfig config;
+    private final NodeSecrets secrets;
+    private final OwnCertificates certificates;
+    private final Thread follower = Thread.ofPlatform().daemon().name("access-list").unstarted(this::follow);
+
+    private AccessKeeper(NodeConfig config, NodeSecrets secrets) {
+        this.config = config;
+        this.secrets = secrets;
+        this.certificates = new OwnCertificates(config.cluster(), config.node(), secrets);
+    }
+
+    /** Renews what is due now, and from now on: the broker needs its certificate before any service starts. */
+    public static AccessKeeper renewing(NodeConfig config, NodeSecrets secrets) {
+        AccessKeeper keeper = new AccessKeeper(config, secrets);
+        keeper.renew();
+        Thread.ofPlatform().daemon().name("certificates").start(() -> {
+            while (true) {
+                LockSupport.parkNanos(BETWEEN_RENEWALS.toNanos());
+                keeper.renew();
+            }
+        });
+        return keeper;
+    }
+
+    private void renew() {
+        try {
+            if (certificates.renewDue(Instant.now())) {
+                LOG.info("this node has renewed its certificates");
+            }
+        } catch (IOException | RuntimeException failed) {
+            LOG.error("the certificates in {} cannot be renewed: {}", secrets.folder(), failed.toString());
+        }
+    }
+
+    @Override
+    public String name() {
+        return follower.getName();
+    }
+
+    @Override
+    public void start() {
+        follower.start();
+    }
+
+    private void follow() {
+        ClientSettings clients = new ClientSettings(
+                config.cluster().brokers(), config.node(), secrets.of(config.isVoter() ? ServiceName.BROKER : ServiceName.HEARTBEAT));
+        String said = "";
+        while (!follower.isInterrupted()) {
+            try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(clients.reader(name()))) {
+                follow(new AccessTopic(consumer));
+            } catch (IOException | RuntimeException failed) {
+                if (!follower.isInterrupted() && !said.equals(failed.getClass().getName())) {
+                    LOG.warn("the access list cannot be followed for now: {}", failed.toString());
+                    said = failed.getClass().getName();
+                }
+                LockSupport.parkNanos(BETWEEN_LOOKS.multipliedBy(3).toNanos());
+            }
+        }
+    }
+
+    private void follow(AccessTopic topic) throws IOException {
+        long applied = secrets.accessList().version();
+        while (!follower.isInterrupted()) {
+            AccessList list = topic.readToEnd();
+            if (list.version() > applied) {
+                certificates.apply(list, Instant.now());
+                applied = list.version();
+                LOG.info("access list {} is in force: {}", applied, list.revision().change());
+            }
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        }
+    }
+
+    @Override
+    public void close() {
+        follower.interrupt();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.holdfast.view.output;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * How this installation is called. Texts are written for a checkout of the sources: {@code ./holdfast}, {@code infra/examples}.
+ */
+public final class Wording {
+
+    private static final String EXAMPLES = "infra/examples/";
+    private static final Path OF_THE_PACKAGE = Path.of("/usr/share/doc/holdfast/examples");
+    private static final boolean IS_CHECKOUT = isCheckout(System.getProperty("holdfast.home"));
+
+    private Wording() {}
+
+    /** The text as it is right here. */
+    public static String here(String text) {
+        return IS_CHECKOUT ? text : installed(text);
+    }
+
+    /** Whether the Debian package runs its nodes as units of systemd. */
+    public static boolean hasUnits() {
+        return !IS_CHECKOUT && Files.isDirectory(OF_THE_PACKAGE);
+    }
+
+    static boolean isCheckout(String home) {
+        return home == null || Files.exists(Path.of(home, "pom.xml"));
+    }
+
+    static String installed(String text) {
+        return text.replace("./holdfast", "holdfast").replace(EXAMPLES, OF_THE_PACKAGE + "/");
+    }
+}

@@ -1,0 +1,83 @@
+package dev.holdfast.view.overview;
+
+import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.Span;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The cluster as a whole, for people and programs. */
+public final class ClusterLines {
+
+    /** Findings shown above the tables. */
+    private static final int MOST = 10;
+
+    private ClusterLines() {}
+
+    /** @param when of what moment this is: {@code now}, {@code 3 m ago} */
+    public static List<String> text(String name, Overview overview, String when) {
+        ClusterState state = overview.state();
+        ClusterHealth health = overview.health();
+        List<String> lines = new ArrayList<>();
+        lines.add(health.isWell()
+                ? "All is well, as of " + when + ": " + health.summary() + "."
+                : "NOT WELL, as of " + when + ":");
+        health.findings().stream().limit(MOST).forEach(finding -> lines.add(
+                "  " + finding.says() + (finding.advice().isEmpty() ? "" : ". To do: " + finding.advice())));
+        if (health.findings().size() > MOST) {
+            lines.add("  and " + (health.findings().size() - MOST) + " more: see below, or './holdfast doctor'");
+        }
+        ClusterSettings settings = state.settings();
+        lines.add("Cluster " + name + (settings == null
+                ? ": no settings yet"
+                : ": " + state.liveVoters() + " of " + settings.voters().size() + " voters "
+                        + (health.isCurrent() ? "" : "were ") + "live, profile "
+                        + settings.timing().profile() + " (fenced after "
+                        + Span.of(settings.timing().silenceUntilFenced()) + "), settings v" + settings.version()
+                        + ", log offset " + state.logOffset() + ", " + state.decisions() + " decisions"));
+        return lines;
+    }
+
+    /** How old the newest heartbeat is, in words. */
+    public static String when(Overview overview) {
+        if (overview.age() == null) {
+            return "an unknown time ago";
+        }
+        return overview.age().isZero() ? "now" : Span.of(overview.age()) + " ago";
+    }
+
+    public static Fields fields(String name, Overview overview) {
+        ClusterState state = overview.state();
+        boolean cold = state.coldStart() != null && state.coldStart().noticed();
+        ClusterSettings settings = state.settings();
+        ClusterHealth health = overview.health();
+        return Fields.of("name", name)
+                .and("well", health.isWell())
+                .and("headline", health.headline())
+                .and("findings", health.findings().stream().map(ClusterLines::finding).toList())
+                .and("current", health.isCurrent())
+                .and("ageMs", overview.age())
+                .and("voters", settings == null ? List.of() : settings.voters())
+                .and("liveVoters", settings == null || !health.isCurrent() ? 0 : state.liveVoters())
+                .and("profile", settings == null ? null : settings.timing().profile())
+                .and("settingsVersion", settings == null ? null : settings.version())
+                .and("frozen", state.frozen() == null ? null : state.frozen().reason())
+                .and("suspended", state.suspended())
+                .and("coldStart", cold)
+                .and("awaited", cold ? overview.awaited() : List.of())
+                .and("coldStartLeftMs", cold ? overview.coldStartLeft() : null)
+                .and("logOffset", state.logOffset())
+                .and("decisions", state.decisions());
+    }
+
+    private static Fields finding(Finding finding) {
+        return Fields.of("area", finding.area())
+                .and("subject", finding.subject())
+                .and("fails", finding.fails())
+                .and("says", finding.says())
+                .and("advice", finding.advice());
+    }
+}

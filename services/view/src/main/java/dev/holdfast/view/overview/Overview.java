@@ -1,0 +1,129 @@
+package dev.holdfast.view.overview;
+
+import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.health.BeatClocks;
+import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.HealthFacts.Failure;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.LogTimer;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.read.LastBeats;
+import dev.holdfast.view.read.LastOutages.Outage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * All that status shows.
+ *
+ * @param age since the newest heartbeat; null if that cannot be told
+ * @param undecided for how long nodes have beaten since the newest heartbeat that was decided upon
+ * @param lastOutages per guest its last outage, as far as it is among the newest events
+ * @param lastFailures per guest that does not answer why it failed last, as far as that is among them
+ * @param reported what nodes say themselves, as that a disk hangs
+ */
+public record Overview(
+        ClusterState state, LastBeats beats, Duration age, Duration undecided, Map<String, Outage> lastOutages,
+        Map<String, Failure> lastFailures, List<Finding> reported) {
+
+    /** As it was at the moment of the newest of these heartbeats. */
+    public Overview(ClusterState state, LastBeats beats, Map<String, Outage> lastOutages) {
+        this(state, beats, Duration.ZERO, Duration.ZERO, lastOutages, Map.of(), List.of());
+    }
+
+    public Overview reporting(List<Finding> found) {
+        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, found);
+    }
+
+    /** Whether all is well. */
+    public ClusterHealth health() {
+        boolean cold = state.settings() != null && state.coldStart() != null && state.coldStart().noticed();
+        return ClusterHealth.of(new HealthFacts(
+                state, age, undecided, clocks().copies(state), lastFailures, clocks().away(state),
+                cold ? coldStartLeft() : null, reported));
+    }
+
+    /** Whether what is shown may be called live. */
+    boolean isCurrent() {
+        return ClusterHealth.isCurrent(state, age);
+    }
+
+    private BeatClocks clocks() {
+        return new BeatClocks(node -> beats.of(node).map(LastBeats.Beat::beat));
+    }
+
+    /** Every node of the settings in force, whether it ever beat or not. */
+    public List<NodeState> nodes() {
+        return state.settings() == null
+                ? List.copyOf(state.nodes().values())
+                : state.settings().nodes().stream().map(state::node).toList();
+    }
+
+    public List<GuestState> guests() {
+        return List.copyOf(state.guests().values());
+    }
+
+    /**
+     * How much of its owner's time a snapshot lags behind the owner's last beat; empty if the owner has another
+     * incarnation by now, whose clock cannot be compared.
+     */
+    Optional<Duration> age(Snapshot snapshot) {
+        return clocks().age(snapshot);
+    }
+
+    /** The newest reading of the clock by which that run lives; empty if its node has another life by now. */
+    Optional<Duration> clock(Runner runner) {
+        return clock(runner.node(), runner.incarnation());
+    }
+
+    /** The newest reading of the clock of that life of a node; empty if it has another one by now. */
+    Optional<Duration> clock(String node, Incarnation life) {
+        return beats.of(node)
+                .filter(beat -> beat.beat().incarnation().equals(life))
+                .map(beat -> beat.beat().sentAt());
+    }
+
+    /** Log time up to the newest beats: those in the published state may be much older. */
+    Duration elapsed(LogTimer timer) {
+        return clocks().elapsed(timer);
+    }
+
+    /** Voters that have not come back since the whole cluster was down. */
+    List<String> awaited() {
+        return state.settings().voters().stream()
+                .filter(voter -> !state.coldStart().returned().contains(voter))
+                .toList();
+    }
+
+    /** For how much longer they are waited for. The published state may be as old as the first beats since. */
+    Duration coldStartLeft() {
+        Duration published = elapsed(state.coldStart().since());
+        Duration lived = Majority.provenByWitnesses(state.coldStart().returned().stream().map(beats::lived).toList());
+        Duration left = state.settings().coldStartWait().minus(published.compareTo(lived) > 0 ? published : lived);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    /**
+     * What the loss of its node now would cost a running guest: the age of its newest copy on any other node. Empty if
+     * there is none of this run yet, or if it does not run.
+     */
+    public Optional<Duration> recoveryPoint(GuestState guest) {
+        return guest.phase() instanceof GuestPhase.Running running
+                ? guest.replicas().entrySet().stream()
+                        .filter(replica -> !replica.getKey().equals(running.runner().node()))
+                        .filter(replica -> guest.spec().replication().isTarget(replica.getKey()))
+                        .map(Map.Entry::getValue)
+                        .filter(copy -> copy.epoch() == running.runner().epoch())
+                        .flatMap(copy -> age(copy).stream())
+                        .min(Duration::compareTo)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,296 @@
+package dev.holdfast.view.read;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.names.NodeNames;
+import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.cluster.wire.RequestClient;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.encoding.Codecs;
+import dev.holdfast.encoding.Received;
+import dev.holdfast.encoding.RegisteredSchemas;
+import dev.holdfast.encoding.SchemaIds;
+import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.messaging.RecordDecoder;
+import dev.holdfast.messaging.RecordEncoder;
+import dev.holdfast.messaging.Source;
+import dev.holdfast.messaging.security.Credentials;
+import dev.holdfast.schemas.SchemaCatalogue;
+import dev.holdfast.schemas.Topic;
+import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.Failure;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * The way to one cluster's topics. Clients are made when they are first needed; whoever asks for a reader closes it.
+ *
+ * <p>Which schemas are in force is read from the log before anything else is read or written, once; a registry is not
+ * asked.
+ */
+public final class ClusterAccess implements AutoCloseable {
+
+    /** How long a record of an operator is tried before it counts as not written. */
+    private static final Duration WRITE_WITHIN = Duration.ofSeconds(10);
+
+    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(1);
+    private static final int NAMED_WITHIN_MS = 3_000;
+    /** At the end of a topic a consumer has one fetch under way, and is closed only when that is answered. */
+    private static final int FETCH_WAIT_MS = 20;
+
+    private final ClusterConfig cluster;
+    private final ClientSettings settings;
+    private final SchemaCatalogue schemas = SchemaCatalogue.load();
+    private final SchemaIds ids;
+    private final Codecs codecs;
+    private Admin admin;
+    private Producer<byte[], byte[]> producer;
+    private Supplier<MissingVoters> missing;
+    private boolean isTheCluster;
+    private boolean isNode;
+
+    /**
+     * To a cluster wherever its nodes are; whether any answers shows when something is asked. In one with access control as
+     * the user that {@link Login} names.
+     *
+     * @param folder of the cluster's file
+     * @throws Failure if the user's password is not there
+     */
+    public static ClusterAccess to(ClusterConfig cluster, ClusterFolder folder) {
+        return as(cluster, cluster.secure() ? Login.of(cluster, folder, System.getenv()) : new Credentials.None());
+    }
+
+    /** With these credentials, whatever the environment names. */
+    public static ClusterAccess as(ClusterConfig cluster, Credentials credentials) {
+        return new ClusterAccess(
+                cluster, credentials instanceof Credentials.NameAndPassword ? cluster.brokersForUsers() : cluster.brokers(), credentials);
+    }
+
+    /** Whether the folder holds a certificate of the administrator, its own or that of its node. */
+    public static boolean mayAdminister(ClusterConfig cluster, ClusterFolder folder) {
+        return Login.mayAdminister(cluster, folder);
+    }
+
+    /**
+     * As the administrator, for what nobody else may do: topics, access rules, passwords, votes among the brokers.
+     *
+     * @param folder of the cluster's file
+     * @throws Failure if it does not hold the administrator's certificate, or that has expired
+     */
+    public static ClusterAccess asAdministrator(ClusterConfig cluster, ClusterFolder folder) {
+        return cluster.secure()
+                ? new ClusterAccess(cluster, cluster.brokers(), Login.administrator(cluster, folder))
+                : to(cluster, folder);
+    }
+
+    private ClusterAccess(ClusterConfig cluster, String brokers, Credentials credentials) {
+        NodeNames.use(cluster);
+        this.cluster = cluster;
+        this.missing = () -> MissingVoters.ask(cluster);
+        this.settings = new ClientSettings(brokers, "cli-" + ProcessHandle.current().pid(), credentials);
+        this.ids = SchemaIds.awaited(schemas);
+        this.codecs = new Codecs(ids);
+    }
+
+    /** As recovery of one node, to have that node drained from its own machine. */
+    public static ClusterAccess asNode(NodeConfig node, NodeFolder folder) {
+        if (node.isVoter() && !Files.exists(folder.secrets().issuer())) {
+            // In a cluster of the first release nobody may take requests yet.
+            return as(node.cluster(), Access.of(node, folder, ServiceName.BROKER));
+        }
+        ClusterAccess access = as(node.cluster(), Access.of(node, folder, ServiceName.RECOVERY));
+        access.isNode = node.cluster().secure();
+        return access;
+    }
+
+    /** Where requests go if the brokers do not take them from this user; empty if they do. */
+    Optional<RequestClient> requests() {
+        boolean isPerson = settings.credentials() instanceof Credentials.NameAndPassword user
+                && !ClusterSecrets.USERS.contains(user.user());
+        return isPerson || isNode ? Optional.of(new RequestClient(cluster, settings.credentials())) : Optional.empty();
+    }
+
+    /** The same access, for a caller who knows which voters are missing without asking them. */
+    public ClusterAccess withMissingVoters(Supplier<MissingVoters> known) {
+        missing = known;
+        return this;
+    }
+
+    /** As whom the brokers are asked, for people. */
+    public String user() {
+        return switch (settings.credentials()) {
+            case Credentials.NameAndPassword user -> user.user();
+            case Credentials.Certificate certificate -> "the owner of " + certificate.identity();
+            case Credentials.None nobody -> "anybody";
+        };
+    }
+
+    /**
+     * A reader of these topics, committed records only; it stands nowhere until it is told where.
+     *
+     * @throws Failure if the schema ids have to be read first and cannot be
+     */
+    public TopicTail tail(Topic... topics) {
+        needIds();
+        return open(topics);
+    }
+
+    private TopicTail open(Topic... topics) {
+        return new TopicTail(consumer(), new RecordDecoder(codecs), List.of(topics), missing);
+    }
+
+    /** A consumer of committed records; closed by the caller. */
+    public KafkaConsumer<byte[], byte[]> consumer() {
+        requireTheCluster();
+        Map<String, Object> reader = settings.reader("reader");
+        reader.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS);
+        return new KafkaConsumer<>(reader);
+    }
+
+    /**
+     * Uses these schemas and ids, which are about to be put in force, instead of reading them from the log.
+     *
+     * @throws IllegalArgumentException if an id could stand for two schemas
+     */
+    public void use(RegisteredSchemas registered) {
+        ids.learn(registered);
+    }
+
+    /**
+     * The schemas in force, as it stands on the log now; empty if the cluster is only being made.
+     *
+     * @throws Failure if the log does not answer
+     */
+    public Optional<RegisteredSchemas> registeredSchemas() {
+        List<RegisteredSchemas> found = new ArrayList<>();
+        boolean[] isMade = {false};
+        try (TopicTail tail = open(TopicCatalogue.CLUSTER_SETTINGS).fromBeginning()) {
+            tail.readToEnd(received -> {
+                if (received instanceof Received.Message message && message.body() instanceof RegisteredSchemas ids) {
+                    found.add(ids);
+                }
+                isMade[0] |= received instanceof Received.Message message && message.body() instanceof ClusterSettings;
+            });
+        }
+        return found.stream()
+                .max(Comparator.comparing(RegisteredSchemas::version))
+                .or(() -> isMade[0] ? Optional.of(RegisteredSchemas.ofFirstRelease(schemas)) : Optional.empty());
+    }
+
+    private synchronized void needIds() {
+        if (ids.areKnown()) {
+            return;
+        }
+        RegisteredSchemas registered = registeredSchemas().orElseThrow(() -> Failure.noAnswer(
+                "it does not stand on the log which schemas are in force: the first bring-up was not completed. './holdfast up' "
+                        + "takes it up again"));
+        try {
+            ids.learn(registered);
+        } catch (IllegalArgumentException unusable) {
+            throw Failure.failed(unusable.getMessage(), unusable);
+        }
+    }
+
+    /** @throws Failure if those who answer are of another cluster */
+    public synchronized Admin admin() {
+        if (admin == null) {
+            admin = Admin.create(settings.admin("admin"));
+        }
+        requireTheCluster();
+        return admin;
+    }
+
+    /**
+     * Addresses prove nothing: on one host another cluster may have taken this one's network, and elsewhere a file may be
+     * old. Whoever does not answer is not judged; whatever is asked next says so.
+     */
+    private synchronized void requireTheCluster() {
+        if (isTheCluster) {
+            return;
+        }
+        if (admin == null) {
+            admin = Admin.create(settings.admin("admin"));
+        }
+        try {
+            String found = admin.describeCluster(new DescribeClusterOptions().timeoutMs(NAMED_WITHIN_MS)).clusterId().get();
+            if (!found.equals(cluster.clusterId())) {
+                throw Failure.noAnswer("the brokers at " + cluster.voters().stream().map(cluster::addressOf).toList()
+                        + " are of another cluster: their id is " + found + ", that of '" + cluster.name() + "' is "
+                        + cluster.clusterId() + ". Nothing was asked of them");
+            }
+            isTheCluster = true;
+        } catch (ExecutionException | KafkaException noAnswer) {
+            ClosedMeanwhile.refuse(cluster);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw Failure.failed("interrupted");
+        }
+    }
+
+    /** @throws Failure if those who answer are of another cluster */
+    public synchronized Producer<byte[], byte[]> producer() {
+        requireTheCluster();
+        if (producer == null) {
+            producer = new KafkaProducer<>(settings.producer("writer", WRITE_WITHIN));
+        }
+        return producer;
+    }
+
+    /** A producer with some settings of its own; closed by the caller. */
+    public Producer<byte[], byte[]> producer(Map<String, Object> own) {
+        requireTheCluster();
+        Map<String, Object> all = new HashMap<>(settings.producer("own-writer", WRITE_WITHIN));
+        all.putAll(own);
+        return new KafkaProducer<>(all);
+    }
+
+    /**
+     * Makes records in the name of the command line on this machine.
+     *
+     * @throws Failure if the schema ids have to be read first and cannot be
+     */
+    public RecordEncoder encoder() {
+        needIds();
+        return new RecordEncoder(codecs, new Source(cluster.name(), Host.name(), "cli"), InstantSource.system());
+    }
+
+    /**
+     * What reads and writes values of this cluster.
+     *
+     * @throws Failure if the schema ids have to be read first and cannot be
+     */
+    public Codecs codecs() {
+        needIds();
+        return codecs;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (admin != null) {
+            admin.close(CLOSE_WITHIN);
+        }
+        if (producer != null) {
+            producer.close(CLOSE_WITHIN);
+        }
+    }
+}

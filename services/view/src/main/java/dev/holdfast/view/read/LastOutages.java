@@ -1,0 +1,151 @@
+package dev.holdfast.view.read;
+
+import dev.holdfast.audit.receipt.Reading;
+import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.GuestEvent.Ending;
+import dev.holdfast.core.event.GuestEvent.GuestAnswering;
+import dev.holdfast.core.event.GuestEvent.GuestDeclared;
+import dev.holdfast.core.event.GuestEvent.GuestRecovered;
+import dev.holdfast.core.event.GuestEvent.GuestRemoved;
+import dev.holdfast.core.event.GuestEvent.GuestRequested;
+import dev.holdfast.core.event.GuestEvent.GuestUnanswering;
+import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
+import dev.holdfast.core.event.GuestEvent.StopGuest;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.Move;
+import dev.holdfast.view.Failure;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The last outage of each guest, and how long people had no answer: from the last answer to the first one after, not by log
+ * time, which passes only as nodes prove it.
+ */
+public final class LastOutages {
+
+    /** A node's own clock and the records of its heartbeats may be apart by so much. */
+    private static final Duration TOLERATED = Duration.ofSeconds(5);
+
+    private final Map<String, Decision> begun = new HashMap<>();
+    /** What the guest recovers from, if it does: after a stop that a person wanted it only answers. */
+    private final Map<String, Decision> answered = new HashMap<>();
+    private final Map<String, Ended> ended = new HashMap<>();
+    private final Map<String, String> causes = new HashMap<>();
+    private final Set<String> unwanted = new HashSet<>();
+
+    /**
+     * An outage that is over.
+     *
+     * @param silent from the last answer to the first one after; null if that is not known
+     * @param cause why the cluster switched the guest over by itself; null if it did not
+     */
+    public record Outage(GuestRecovered recovered, Duration silent, String cause) {
+
+        public Outage(GuestRecovered recovered, Duration silent) {
+            this(recovered, silent, null);
+        }
+    }
+
+    /** @param begun what ended or silenced the guest; null if that is too long ago */
+    private record Ended(Decision begun, Decision over, String cause) {}
+
+    /** What other topics say of the moments at which an outage began and ended. */
+    interface Moments {
+
+        /** Nothing is known. */
+        Moments NONE = new Moments() {
+
+            @Override
+            public Optional<Reading> reported(Decision decision) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Optional<Reading> lastBeat(Runner runner, Decision decision) {
+                return Optional.empty();
+            }
+        };
+
+        /** When the guest had answered last, as the report says that led to the decision; empty if that is not known. */
+        Optional<Reading> reported(Decision decision);
+
+        /** When the node of a lost runner wrote its last heartbeat before the decision; empty if that is not known. */
+        Optional<Reading> lastBeat(Runner runner, Decision decision);
+    }
+
+    /** To be told of each decision, the oldest first. */
+    public void see(Decision decision) {
+        switch (decision.event()) {
+            case StopGuest stop -> causes.put(stop.guest(), Move.cause(stop.reason()).orElse(null));
+            case RunnerDischarged over -> begun.putIfAbsent(over.guest(), decision);
+            case GuestUnanswering silent -> begun.putIfAbsent(silent.guest(), decision);
+            case GuestAnswering answers -> answered.put(answers.guest(), begun.remove(answers.guest()));
+            case GuestRecovered recovered ->
+                ended.put(recovered.guest(), new Ended(answered.remove(recovered.guest()), decision, causes.remove(recovered.guest())));
+            case GuestRequested asked -> want(asked.guest(), asked.state());
+            case GuestDeclared declared -> want(declared.guest(), declared.spec().requestedState());
+            case GuestRemoved removed -> {
+                forget(removed.guest());
+                ended.remove(removed.guest());
+            }
+            default -> { }
+        }
+    }
+
+    /** While nobody wanted a guest it was not missed. */
+    private void want(String guest, RequestedState state) {
+        if (state != RequestedState.STARTED) {
+            unwanted.add(guest);
+        } else if (unwanted.remove(guest)) {
+            forget(guest);
+        }
+    }
+
+    private void forget(String guest) {
+        begun.remove(guest);
+        answered.remove(guest);
+        causes.remove(guest);
+    }
+
+    /** The newest of each guest, with what the log says of its beginning and end. */
+    public Map<String, Outage> read(ClusterAccess access) {
+        try (OutageMoments moments = new OutageMoments(access)) {
+            return all(moments);
+        } catch (Failure unreadable) {
+            // How long they were is not worth the rest of what is shown.
+            return all(Moments.NONE);
+        }
+    }
+
+    /** The newest of each guest. */
+    Map<String, Outage> all(Moments moments) {
+        Map<String, Outage> all = new HashMap<>();
+        ended.forEach((guest, outage) -> all.put(guest, new Outage(
+                (GuestRecovered) outage.over().event(), silent(outage, moments).orElse(null), outage.cause())));
+        return all;
+    }
+
+    private static Optional<Duration> silent(Ended outage, Moments moments) {
+        if (outage.begun() == null) {
+            return Optional.empty();
+        }
+        Event event = outage.begun().event();
+        boolean isLost = event instanceof RunnerDischarged over && over.ending() == Ending.LOST;
+        boolean isAsked = event instanceof RunnerDischarged over && over.ending() == Ending.ASKED;
+        // Log time since a stop was ordered says nothing of when it was carried out.
+        Duration logTime = isAsked ? Duration.ZERO : ((GuestRecovered) outage.over().event()).outage();
+        Duration least = isLost ? logTime : Duration.ZERO;
+        Optional<Reading> from = isLost
+                ? moments.lastBeat(((RunnerDischarged) event).runner(), outage.begun())
+                : moments.reported(outage.begun());
+        return from.flatMap(begin -> moments.reported(outage.over()).flatMap(end -> begin.until(end, least)))
+                // Log time never runs ahead: the outage began before the events that were seen.
+                .filter(silent -> silent.plus(TOLERATED).compareTo(logTime) >= 0);
+    }
+}

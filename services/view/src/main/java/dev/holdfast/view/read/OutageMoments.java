@@ -1,0 +1,118 @@
+package dev.holdfast.view.read;
+
+import dev.holdfast.audit.receipt.Reading;
+import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.encoding.Received;
+import dev.holdfast.schemas.TopicCatalogue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Looks up on the log when guests answered last and first. Reads a few small pieces of it, when asked. To be closed. */
+final class OutageMoments implements LastOutages.Moments, AutoCloseable {
+
+    /** Heartbeats that may be written until a node is fenced, with several nodes and the longest profile. */
+    private static final long SILENCE = 400;
+
+    /** Guests that fail together are looked up in the same piece of the log. */
+    private static final long PIECE = 200;
+
+    /** Of more than so many outages at different times only the wall clocks are asked. */
+    private static final int MOST_PIECES = 16;
+
+    private final ClusterAccess access;
+    private final Map<Long, List<Received>> pieces = new HashMap<>();
+    private TopicTail beats;
+    private TopicTail reports;
+
+    OutageMoments(ClusterAccess access) {
+        this.access = access;
+    }
+
+    @Override
+    public Optional<Reading> reported(Decision decision) {
+        if (!decision.cause().input().topic().equals(TopicCatalogue.GUEST_REPORTS.name())) {
+            return Optional.empty();
+        }
+        reports = reports == null ? access.tail(TopicCatalogue.GUEST_REPORTS) : reports;
+        long offset = decision.cause().input().offset();
+        return reports.between(offset, offset).stream()
+                .filter(Received.Message.class::isInstance)
+                .map(Received.Message.class::cast)
+                .findFirst()
+                .map(message -> new Reading(message.origin().recordedAt(), clocks(decision.cause().logOffset()))
+                        .before(silence(message.body())));
+    }
+
+    private static Duration silence(Record report) {
+        return switch (report) {
+            case GuestReport.GuestHealth health -> health.silentFor();
+            case GuestReport.GuestStopped stopped -> stopped.silentFor();
+            default -> null;
+        };
+    }
+
+    @Override
+    public Optional<Reading> lastBeat(Runner runner, Decision decision) {
+        String life = runner.node() + "/" + runner.incarnation();
+        Map<String, Reading.Tick> clocks = new HashMap<>();
+        Reading last = null;
+        for (Received received : before(decision.cause().logOffset())) {
+            Optional<Heartbeat> beat = beat(received, clocks);
+            if (beat.isPresent() && life(beat.get()).equals(life)) {
+                last = new Reading(at(received), clocks);
+            }
+        }
+        return Optional.ofNullable(last);
+    }
+
+    private Map<String, Reading.Tick> clocks(long offset) {
+        Map<String, Reading.Tick> clocks = new HashMap<>();
+        before(offset).forEach(received -> beat(received, clocks));
+        return clocks;
+    }
+
+    private static Optional<Heartbeat> beat(Received received, Map<String, Reading.Tick> clocks) {
+        if (received instanceof Received.Message message && message.body() instanceof Heartbeat beat) {
+            clocks.merge(beat.node(), new Reading.Tick(life(beat), beat.sentAt(), message.origin().offset()), Reading.Tick::then);
+            return Optional.of(beat);
+        }
+        return Optional.empty();
+    }
+
+    private static String life(Heartbeat beat) {
+        return beat.node() + "/" + beat.incarnation();
+    }
+
+    private static Instant at(Received received) {
+        return received.origin().recordedAt();
+    }
+
+    private List<Received> before(long offset) {
+        long piece = offset / PIECE;
+        if (!pieces.containsKey(piece)) {
+            if (pieces.size() == MOST_PIECES) {
+                return List.of();
+            }
+            beats = beats == null ? access.tail(TopicCatalogue.NODE_HEARTBEATS) : beats;
+            pieces.put(piece, beats.between(piece * PIECE - SILENCE, (piece + 1) * PIECE));
+        }
+        return pieces.get(piece).stream().filter(received -> received.origin().offset() <= offset).toList();
+    }
+
+    @Override
+    public void close() {
+        if (beats != null) {
+            beats.close();
+        }
+        if (reports != null) {
+            reports.close();
+        }
+    }
+}
