@@ -22,16 +22,25 @@ import picocli.CommandLine.Option;
 /** Whether the journal is what was written. */
 @Command(
         name = "audit",
-        description = "Check that the journal was not changed, and that no guest ever had two holders.",
+        description = {
+            "Check that the journal is unchanged and that no guest ever ran twice at once.",
+            "It checks that:",
+            "- each entry has the right hash, chained to the entry before it;",
+            "- entries, decisions and heartbeat offsets have no gaps;",
+            "- each checkpoint matches its hash;",
+            "- no decision started a guest while another copy might still have been running;",
+            "- accepted node records have a valid signature and records refused as forged do not, by the "
+                    + "keys in the journal.",
+            "Anyone who can write the journal can also rewrite all its hashes. To detect that, sign the "
+                    + "journal with 'audit sign', keep the signatures elsewhere, and check them with --signatures and "
+                    + "--key.",
+        },
         subcommands = AuditSign.class,
-        footerHeading = "%nWhat is checked:%n",
+        footerHeading = "%nExamples:%n",
         footer = {
-            "  Each entry ends in a hash of itself and of the one before; entries, decisions and the offsets of heartbeats",
-            "  follow each other without a gap; each checkpoint is what its own hash says; by the decisions no guest was",
-            "  started anywhere while another incarnation might have run it; what counted as the word of a node was signed by",
-            "  that node, and what was refused as somebody else's was not, by the keys that the journal itself names there.",
-            "  Who can write the journal can write all of its hashes anew. 'audit sign' therefore signs where it stands,",
-            "  with a key of yours, into a file to be kept elsewhere; --signatures and --key check against it.",
+            "  ./holdfast audit",
+            "  ./holdfast audit --signatures signatures.txt --key key.pub.pem",
+            "  ./holdfast audit --file incident.journal",
         })
 public final class AuditCommand extends Verb implements TopCommand {
 
@@ -50,8 +59,8 @@ public final class AuditCommand extends Verb implements TopCommand {
     @Option(
             names = "--node-signatures-from",
             paramLabel = "WHEN",
-            description = "Verify what nodes signed only from then on: a duration before now, or a time. It takes nearly all of "
-                    + "the time. Default: all")
+            description = "Verify node signatures only from this time, or from this long ago (24h). "
+                    + "They take most of the run time. Default: all")
     private String nodesFrom;
 
     @Override

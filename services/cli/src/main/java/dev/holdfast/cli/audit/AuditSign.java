@@ -23,12 +23,17 @@ import picocli.CommandLine.Option;
 /** An operator's word on where the journal stands. */
 @Command(
         name = "sign",
-        description = "Check the journal and sign where it stands; the signature is added to a file to be kept elsewhere.",
+        description = {
+            "Check the journal, sign its last entry and add the signature to a file.",
+            "Keep that file outside the cluster. 'audit --signatures' then detects any later change to the "
+                    + "signed entries. Sign as often as you like, for example hourly from cron on a machine that is "
+                    + "not a node.",
+            "Create a key with: openssl genpkey -algorithm ed25519 -out key.pem",
+            "Create its public key with: openssl pkey -in key.pem -pubout -out key.pub.pem",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "A key is made by: openssl genpkey -algorithm ed25519 -out key.pem",
-            "and its public part by: openssl pkey -in key.pem -pubout -out key.pub.pem",
-            "Sign as often as you like, say every hour from cron on a machine that is no node: what was written before a",
-            "signature cannot be changed afterwards without 'audit --signatures' telling.",
+            "  ./holdfast audit sign --key key.pem --out signatures.txt",
         })
 final class AuditSign extends Verb {
 
@@ -38,7 +43,7 @@ final class AuditSign extends Verb {
     @Option(names = "--key", required = true, paramLabel = "PEM", description = "Private key (Ed25519, PEM).")
     private Path key;
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to which the signature is added.")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Add the signature to this file.")
     private Path out;
 
     @Override

@@ -30,29 +30,34 @@ import picocli.CommandLine.Parameters;
 /** A slice of the journal as one file: the support bundle. */
 @Command(
         name = "export",
-        description = "Write the journal, or a slice of it, into one file (an Avro container).",
+        description = {
+            "Write the journal, or a part of it, to one file.",
+            "The file is an Avro container. replay, audit, why, timeline, receipt and what-if read it with "
+                    + "--file, without a cluster. With --from the file starts at the last checkpoint before that time.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "replay, audit, why, timeline and the other verbs that look back read it with --file, without a cluster. A slice",
-            "begins at the last checkpoint before --from, so that it can be folded.",
+            "  ./holdfast export all.journal",
+            "  ./holdfast export incident.journal --from 2h --mask-names",
         })
 public final class ExportCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;
 
-    @Parameters(paramLabel = "FILE", description = "File to be made; must not exist.")
+    @Parameters(paramLabel = "FILE", description = "File to create. It must not exist.")
     private Path target;
 
-    @Option(names = "--from", paramLabel = "WHEN", description = "Not what was long before: a duration before now, or a time.")
+    @Option(names = "--from", paramLabel = "WHEN", description = "Start at this time, or this long ago (1h).")
     private String from;
 
-    @Option(names = "--to", paramLabel = "WHEN", description = "Not what was after: a duration before now, or a time.")
+    @Option(names = "--to", paramLabel = "WHEN", description = "End at this time, or this long ago (1h).")
     private String to;
 
     @Option(
             names = "--mask-names",
-            description = "Give guests other names: guest-001, guest-002 … The file gets a chain of hashes of its own; "
-                    + "commands, environments and texts of people are not masked otherwise.")
+            description = "Replace guest names with guest-001, guest-002 and so on. The file gets its own hash chain. "
+                    + "The rest of commands, environments and operators' texts stays readable.")
     private boolean mask;
 
     @Option(

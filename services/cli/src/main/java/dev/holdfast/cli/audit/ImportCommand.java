@@ -21,8 +21,14 @@ import picocli.CommandLine.Parameters;
 /** Takes a file that somebody sent. */
 @Command(
         name = "import",
-        description = "Check an exported journal and keep it beside the cluster's folder, to be looked at with --file.",
-        footer = "Nothing of it goes to any cluster: what was decided elsewhere is decided nowhere again.")
+        description = {
+            "Check an exported journal and keep a copy in the data folder.",
+            "Read the copy with --file. Importing changes nothing in any cluster.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast import incident.journal",
+        })
 public final class ImportCommand extends Verb implements TopCommand {
 
     @Parameters(paramLabel = "FILE", description = "File made by 'export'.")

@@ -11,7 +11,7 @@ public final class JournalOption {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Look at the journal in this file, made by 'export', and at no cluster.")
+            description = "Read the journal from this file, made by 'export'. No cluster is needed.")
     private Path file;
 
     /** Whether it is one in a file, so that no cluster is needed. */

@@ -25,11 +25,13 @@ import picocli.CommandLine.Parameters;
 /** What is filed of an outage. */
 @Command(
         name = "receipt",
-        description = "Show how long an outage was and what it cost, by which rule it ended, and how to prove it.",
+        description = {
+            "Show how long an outage lasted, what data was lost and how it ended.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast receipt                             all of them, one line each",
-            "  ./holdfast receipt shop-db                     the newest of that guest",
+            "  ./holdfast receipt                             list all outages",
+            "  ./holdfast receipt shop-db                     the last outage of this guest",
             "  ./holdfast receipt 42 --html outage-42.html    a page to print, sign and file",
             "  ./holdfast receipt 42 --file incident.journal  from an exported journal, without a cluster",
         })
@@ -41,14 +43,14 @@ public final class ReceiptCommand extends Verb implements TopCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "EVENT|GUEST",
-            description = "Number of the decision that ended the outage, or of any other of it, as 'events -o json' shows "
-                    + "them; or a guest, for its newest. Without it all receipts are listed.")
+            description = "A guest, for its last outage, or the number of any decision of an outage "
+                    + "('events -o json' shows the numbers). Default: list all outages")
     private String subject;
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
-            description = "Write it into this file as a page to be printed; it needs nothing else and runs nothing.")
+            description = "Write the receipt to this file as a self-contained, printable page without scripts.")
     private Path html;
 
     @Override

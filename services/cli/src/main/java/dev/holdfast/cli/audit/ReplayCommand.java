@@ -16,10 +16,15 @@ import picocli.CommandLine.Option;
 /** Decides everything again and compares. */
 @Command(
         name = "replay",
-        description = "Fold the audit journal again and compare decision by decision; any difference is a failure.",
+        description = {
+            "Recompute all decisions from the journal and fail on any difference.",
+            "The replay starts at the first entry. If that was deleted, it starts at the oldest checkpoint. "
+                    + "It runs in memory and writes nothing.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "The fold begins with the first entry or, where that is not kept any more, behind the oldest checkpoint. It",
-            "decides in memory and can write nothing anywhere."
+            "  ./holdfast replay",
+            "  ./holdfast replay --file incident.journal",
         })
 public final class ReplayCommand extends Verb implements TopCommand {
 
@@ -30,7 +35,7 @@ public final class ReplayCommand extends Verb implements TopCommand {
             names = "--from",
             paramLabel = "ENTRY",
             defaultValue = "1",
-            description = "Begin behind the first checkpoint at this entry or after it. Default: at the beginning")
+            description = "Start at the first checkpoint at or after this entry. Default: the first entry")
     private long from;
 
     @Override

@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
 /** What happened, as a list or as a picture. */
 @Command(
         name = "timeline",
-        description = "Show what was decided, as a list, or with lanes of nodes and guests as a picture.",
+        description = {
+            "Show the cluster's decisions as a list or as a picture.",
+            "The picture has one lane for each node and guest.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast timeline --from 1h",
@@ -42,22 +45,22 @@ public final class TimelineCommand extends Verb implements TopCommand {
     @Mixin
     private JournalOption journal;
 
-    @Option(names = "--from", paramLabel = "WHEN", description = "Not what was before: a duration before now, or a time.")
+    @Option(names = "--from", paramLabel = "WHEN", description = "Start at this time, or this long ago (1h).")
     private String from;
 
-    @Option(names = "--to", paramLabel = "WHEN", description = "Not what was after: a duration before now, or a time.")
+    @Option(names = "--to", paramLabel = "WHEN", description = "End at this time, or this long ago (1h).")
     private String to;
 
-    @Option(names = "--guest", paramLabel = "GUEST", description = "This guest; may be given again. Default: all")
+    @Option(names = "--guest", paramLabel = "GUEST", description = "Show only this guest. Repeatable. Default: all")
     private List<String> guests = List.of();
 
-    @Option(names = "--node", paramLabel = "NODE", description = "This node; may be given again. Default: all")
+    @Option(names = "--node", paramLabel = "NODE", description = "Show only this node. Repeatable. Default: all")
     private List<String> nodes = List.of();
 
-    @Option(names = "--svg", paramLabel = "FILE", description = "Write a picture into this file.")
+    @Option(names = "--svg", paramLabel = "FILE", description = "Write a picture to this file.")
     private Path svg;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page with the picture and the list into this file.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write a page with the picture and the list to this file.")
     private Path html;
 
     @Override

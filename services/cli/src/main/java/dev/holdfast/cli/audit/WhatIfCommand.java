@@ -28,54 +28,54 @@ import picocli.CommandLine.Option;
 @Command(
         name = "what-if",
         description = {
-            "What would have been otherwise under other settings, or without a node: which fencings would have been added, "
-                    + "avoided, earlier or later, and which leases would have been lost.",
-            "The inputs stay as they were recorded. A node is judged by what its beats would have named, as always. A node "
-                    + "that is left out stays a voter and testifies no more."
+            "Show how the past would have gone with other timings or without a node.",
+            "Lists the fencings that would have been added, avoided, earlier or later, and the leases that "
+                    + "would have been lost. Each node is judged by the lease and watchdog timeout that its heartbeats "
+                    + "would have carried. A node that is left out stays a voter but is no longer a witness.",
+            "What it cannot know:",
+            "- The recorded inputs stay the same: heartbeats keep their rate and guests stay where they "
+                    + "were. Each silence is judged separately. A node that would have been fenced but sent more "
+                    + "heartbeats continues as recorded.",
+            "- BY is the time from the recorded fencing, or the end of the silence, to the simulated one.",
+            "- A lease counts as lost if a heartbeat was sent more than one lease after the last "
+                    + "acknowledged one. A lease that expired and was renewed between two heartbeats is not detected.",
+            "- Times come from the wall clocks of the nodes that wrote the records.",
         },
-        footerHeading = "%nWhat it cannot know:%n",
+        footerHeading = "%nExamples:%n",
         footer = {
-            "  Recorded inputs do not react. Nodes beat as often as they did; what they and the guests would have done after",
-            "  the first difference is not known, so each silence is judged by itself: a node that would have been fenced",
-            "  and beat on is taken as it was recorded again. Guests are where they were.",
-            "  A fencing's 'by' is from the moment recorded to the one supposed: what ran there can run no more, or is heard",
-            "  of again. A lease is told as lost if a beat was sent so long after the newest that it knew to be acknowledged;",
-            "  one that ended between two beats, and was renewed, is not seen. Times are the writers' wall clocks.",
-            "",
-            "Examples:",
             "  ./holdfast what-if --profile careful              how much longer would each failover have taken?",
             "  ./holdfast what-if --lease 7s --wd 3s --from 24h  would a shorter lease have been lost since yesterday?",
-            "  ./holdfast what-if --without-node c -o json       who would have been fenced without c's testimony?",
+            "  ./holdfast what-if --without-node c -o json       which nodes would have been fenced without c as a witness?",
         })
 public final class WhatIfCommand extends Verb implements TopCommand {
 
     @Mixin
     private JournalOption journal;
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "All values of fast, default or careful.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Use the timings of this profile: fast, default or careful.")
     private String profile;
 
-    @Option(names = "--lease", paramLabel = "DURATION", description = "Another lease, for example 7s.")
+    @Option(names = "--lease", paramLabel = "DURATION", description = "Use this lease, for example 7s.")
     private String lease;
 
-    @Option(names = "--wd", paramLabel = "DURATION", description = "Another watchdog timeout.")
+    @Option(names = "--wd", paramLabel = "DURATION", description = "Use this watchdog timeout.")
     private String wd;
 
-    @Option(names = "--margin", paramLabel = "DURATION", description = "Another margin.")
+    @Option(names = "--margin", paramLabel = "DURATION", description = "Use this margin.")
     private String margin;
 
-    @Option(names = "--rho", paramLabel = "FRACTION", description = "Another greatest error of the clocks' rate.")
+    @Option(names = "--rho", paramLabel = "FRACTION", description = "Use this maximum clock drift.")
     private String rho;
 
     @Option(names = "--without-node", paramLabel = "NODE", split = ",",
-            description = "As if what this node wrote were not on the log.")
+            description = "Ignore all records that this node wrote.")
     private Set<String> without = Set.of();
 
     @Option(names = "--from", paramLabel = "TIME",
-            description = "Only what happened since: 24h before now, or 2026-11-23T10:00:00Z. Default: all that is kept")
+            description = "Start at this time (2026-11-23T10:00:00Z), or this long ago (24h). Default: the whole journal")
     private String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "Only what happened before. Default: now")
+    @Option(names = "--to", paramLabel = "TIME", description = "End at this time, or this long ago. Default: now")
     private String to;
 
     @Override

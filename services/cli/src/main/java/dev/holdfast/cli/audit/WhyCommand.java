@@ -31,12 +31,15 @@ import picocli.CommandLine.Parameters;
 /** Why something was decided, or was not. */
 @Command(
         name = "why",
-        description = "Explain a guest, a node or a decision: evidence, rule, decision, and what followed.",
+        description = {
+            "Explain the state of a guest or node, or the reason for a decision.",
+            "Shows the evidence, the rule, the decision and what followed.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast why a                  why node a was fenced last, or how else it came to stand as it does",
-            "  ./holdfast why shop-db            why the guest is where it is, or why it does not run and who refused it",
-            "  ./holdfast why 23                 why decision 23 ('events -o json' shows their numbers)",
+            "  ./holdfast why a        why node a was last fenced, or else the last decision about it",
+            "  ./holdfast why shop-db  why the guest runs where it does, or why it does not run",
+            "  ./holdfast why 23       the reason for decision 23 ('events -o json' shows the numbers)",
             "  ./holdfast why a --at 2026-11-23T03:12:00Z",
         })
 public final class WhyCommand extends Verb implements TopCommand {
@@ -49,7 +52,7 @@ public final class WhyCommand extends Verb implements TopCommand {
     @Parameters(paramLabel = "GUEST|NODE|DECISION", description = "Name of a guest or node, or number of a decision.")
     private String subject;
 
-    @Option(names = "--at", paramLabel = "WHEN", description = "As it was then: a duration before now, or a time.")
+    @Option(names = "--at", paramLabel = "WHEN", description = "Explain the state at this time, or this long ago (1h).")
     private String at;
 
     @Option(names = "--node", description = "Explain the node of that name, even if a guest has the same name.")
