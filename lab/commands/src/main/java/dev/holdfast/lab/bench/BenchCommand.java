@@ -9,9 +9,14 @@ import picocli.CommandLine.Spec;
 /** Measurements. */
 @Command(
         name = "bench",
-        description = "Measure, for docs/benchmarks.md.",
+        description = "Run the benchmarks of docs/benchmarks.md.",
         subcommands = {FailoverCommand.class, ReplicationCommand.class, ReplaySpeedCommand.class,
-            SoakCommand.class})
+            SoakCommand.class},
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast bench failover --runs 3 --profile fast   measure failover time",
+            "  ./holdfast bench replay                             measure journal replay speed",
+        })
 public final class BenchCommand implements Runnable, TopCommand {
 
     @Spec

@@ -32,53 +32,56 @@ import picocli.CommandLine.Option;
 /** Failovers, again and again. */
 @Command(
         name = "failover",
-        description = "Pull plugs again and again on one cluster per profile, and sum up every phase.",
+        description = {
+            "Measure failover time over many simulated power failures.",
+            "It starts one cluster per profile and prints a summary of each phase.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 10 --pull owner,worst --profile fast,default --idle --resume runs.jsonl",
             "  ./holdfast bench failover --guest vm --storage zfs --how kill,silence --pull owner --profile fast",
-            "  ./holdfast bench failover --summary runs.jsonl      the tables, without measuring anything",
+            "  ./holdfast bench failover --summary runs.jsonl   print the tables without measuring",
         })
 final class FailoverCommand extends Verb {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "10",
-            description = "Valid runs of each combination. Default: ${DEFAULT-VALUE}")
+            description = "Number of valid runs for each combination. Default: ${DEFAULT-VALUE}")
     private int runs;
 
     @Option(names = "--pull", paramLabel = "WHOM", split = ",", defaultValue = "owner,worst",
-            description = "owner, worst, or names of nodes. Default: ${DEFAULT-VALUE}")
+            description = "Nodes to power off, as in 'demo': owner, worst, or node names. Default: ${DEFAULT-VALUE}")
     private List<String> pulls;
 
     @Option(names = "--profile", paramLabel = "PROFILE", split = ",", defaultValue = "fast,default",
-            description = "fast, default, careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profiles: fast, default, careful. Default: ${DEFAULT-VALUE}")
     private List<String> profiles;
 
     @Option(names = "--how", paramLabel = "HOW", split = ",", defaultValue = "kill",
-            description = "kill, silence. Default: ${DEFAULT-VALUE}")
+            description = "How the node fails, as in 'demo': kill, silence. Default: ${DEFAULT-VALUE}")
     private List<How> hows;
 
     @Option(names = "--guest", paramLabel = "KIND", defaultValue = "builtin",
-            description = "What runs there, as in 'demo': builtin, postgres, vm or vm-postgres. Default: ${DEFAULT-VALUE}")
+            description = "The guest, as in 'demo': builtin, postgres, vm or vm-postgres. Default: ${DEFAULT-VALUE}")
     private String guest;
 
     @Option(names = "--storage", paramLabel = "KIND", defaultValue = "directory",
-            description = "Where its data is, as in 'demo': directory or zfs. Default: ${DEFAULT-VALUE}")
+            description = "The storage, as in 'demo': directory or zfs. Default: ${DEFAULT-VALUE}")
     private String storage;
 
     @Option(names = "--resume", paramLabel = "FILE",
-            description = "Add to this file, and leave out what it holds. Default: a new file in this folder")
+            description = "Append to this file and skip the runs it already has. Default: a new file in the current folder")
     private Path resume;
 
-    @Option(names = "--idle", description = "Also measure what a node costs while nothing happens.")
+    @Option(names = "--idle", description = "Also measure the resources that an idle node uses.")
     private boolean idle;
 
     @Option(names = "--idle-time", paramLabel = "DURATION", defaultValue = "2m", converter = DurationOption.class,
-            hidden = true, description = "For how long.")
+            hidden = true, description = "How long to measure the idle cluster.")
     private Duration idleTime;
 
-    @Option(names = "--summary", paramLabel = "FILE", description = "Only print the tables of a file of measurements.")
+    @Option(names = "--summary", paramLabel = "FILE", description = "Print the tables for this results file. Measure nothing.")
     private Path summary;
 
     @Override

@@ -34,12 +34,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replay",
         description = {
-            "Fold a journal again and again, and read it as often without doing anything with it, in turn.",
-            "The journal is a simulated one in a file, written first, nearly all of it heartbeats; with --file one that "
-                    + "is there. With --data it is copied to a topic of that cluster and read from there by a consumer; "
-                    + "the topic is removed again.",
-            "Per core: by the processor time of the one thread that does it all. For the time on the wall of a machine "
-                    + "with one core, run it under 'taskset -c 0'."
+            "Measure journal replay speed and compare it with a plain read.",
+            "By default it first writes a simulated journal, mostly heartbeats, to a file. With --file it uses an "
+                    + "existing journal file. With --data it copies the journal to a temporary topic of that cluster, reads it "
+                    + "from there and then deletes the topic.",
+            "Rates per core use the CPU time of the one thread that does the work. To measure elapsed time on one "
+                    + "core, run it under 'taskset -c 0'.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -53,17 +53,17 @@ final class ReplaySpeedCommand extends Verb {
     private static final int TOLD_EVERY = 500_000;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
-            description = "How often. Default: ${DEFAULT-VALUE}")
+            description = "Number of runs. Default: ${DEFAULT-VALUE}")
     private int runs;
 
     @Option(names = "--entries", paramLabel = "N", defaultValue = "2000000",
-            description = "Length of the simulated journal. Default: ${DEFAULT-VALUE}")
+            description = "Number of entries in the simulated journal. Default: ${DEFAULT-VALUE}")
     private long entries;
 
     @Option(names = "--file", paramLabel = "FILE", description = "Measure with the journal in this file.")
     private Path file;
 
-    @Option(names = "--own", description = "With --data: the cluster's own journal as it stands, and no copy of another.")
+    @Option(names = "--own", description = "With --data: read the cluster's own journal instead of a copied one.")
     private boolean own;
 
     /** Both ways through the same journal, one after the other. */

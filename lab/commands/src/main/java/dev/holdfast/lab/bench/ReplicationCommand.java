@@ -23,17 +23,21 @@ import picocli.CommandLine.Option;
 /** Copies on ZFS, beside what else copies there. */
 @Command(
         name = "replication",
-        description = "Measure copies between two ZFS pools made for it, beside the bare commands and syncoid.",
-        footerHeading = "%nWhat is measured:%n",
+        description = {
+            "Measure replication between two temporary ZFS pools.",
+            "It compares Holdfast with 'zfs send | zfs receive' and with syncoid. There are three measurements.",
+            "copy: send a full volume to an empty pool. The volume is read once beforehand, and each run starts with "
+                    + "a different method.",
+            "cycle: take a snapshot, send it and delete old ones, with no changed data.",
+            "interval: change a little data in N guests and replicate them all at once, round after round. The "
+                    + "slowest round is the shortest possible replication interval.",
+            "It needs root and working ZFS. On Debian, 'infra/ci/prepare' sets up ZFS and 'apt-get install sanoid' "
+                    + "installs syncoid. The pools are sparse files in --folder and are destroyed at the end.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "  copy      a whole volume into an empty pool: by the driver over each way, by 'zfs send | zfs receive', and by",
-            "            syncoid. They take turns, another one first in each run; the volume was read once before.",
-            "  cycle     snapshot, send, delete old ones, where nothing has changed",
-            "  interval  a round in which each of N guests changes a little and is copied, all at once, one round after the",
-            "            other: the shortest interval that can be kept is that of the slowest round",
-            "",
-            "  Needs root and a ZFS that answers; 'infra/ci/prepare' installs both for Debian, and 'apt-get install sanoid'",
-            "  the other one. Pools lie on sparse files in --folder and are destroyed in the end.",
+            "  ./holdfast bench replication",
+            "  ./holdfast bench replication --size 128 --runs 3 --guests 1,10",
         })
 final class ReplicationCommand extends Verb {
 
@@ -43,26 +47,26 @@ final class ReplicationCommand extends Verb {
     private static final long SPARE_MIB = 1_024;
 
     @Option(names = "--size", paramLabel = "MIB", defaultValue = "512",
-            description = "Size of the volume that is copied whole. Default: ${DEFAULT-VALUE}")
+            description = "Size of the volume for the full copy. Default: ${DEFAULT-VALUE}")
     private int size;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
-            description = "Whole copies of each kind. Default: ${DEFAULT-VALUE}")
+            description = "Number of full copies per method. Default: ${DEFAULT-VALUE}")
     private int runs;
 
     @Option(names = "--cycles", paramLabel = "N", defaultValue = "15",
-            description = "Empty cycles of each kind, and rounds for each number of guests. Default: ${DEFAULT-VALUE}")
+            description = "Number of empty cycles per method, and of rounds per guest count. Default: ${DEFAULT-VALUE}")
     private int cycles;
 
     @Option(names = "--guests", paramLabel = "N", split = ",", defaultValue = "1,10,50",
-            description = "How many guests are copied at once. Default: ${DEFAULT-VALUE}")
+            description = "Numbers of guests to replicate at once. Default: ${DEFAULT-VALUE}")
     private List<Integer> guests;
 
     @Option(names = "--way", paramLabel = "WAY", split = ",", defaultValue = "pipe,tcp",
-            description = "pipe, tcp. Default: ${DEFAULT-VALUE}")
+            description = "Transports to measure: pipe, tcp. Default: ${DEFAULT-VALUE}")
     private List<String> ways;
 
-    @Option(names = "--folder", paramLabel = "DIR", description = "For the files of the pools. Default: a temporary one")
+    @Option(names = "--folder", paramLabel = "DIR", description = "Folder for the pool files. Default: a temporary folder")
     private Path folder;
 
     private final List<Fields> lines = new ArrayList<>();

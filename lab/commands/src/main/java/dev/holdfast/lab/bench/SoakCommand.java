@@ -36,14 +36,15 @@ import picocli.CommandLine.Option;
 /** Hours under load. */
 @Command(
         name = "soak",
-        description = "Trouble a cluster under load for hours, and write down what it cost.",
+        description = {
+            "Inject faults into a cluster under load for hours and record the effects.",
+            "It kills, disconnects and stalls nodes in turn. As root it also hangs their disks, each on a sparse 4 "
+                    + "GiB image. Heartbeats and reports are deleted after 10 minutes instead of a week.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench soak --for 2h --resume soak.jsonl",
-            "  ./holdfast bench soak --summary soak.jsonl      the table, without measuring anything",
-            "",
-            "  Nodes are killed, cut off and stalled in turn. As root their disks hang too, each on a sparse image of 4 GiB.",
-            "  Heartbeats and reports are deleted after 10 minutes instead of a week.",
+            "  ./holdfast bench soak --summary soak.jsonl   print the table without measuring",
         })
 final class SoakCommand extends Verb {
 
@@ -52,18 +53,18 @@ final class SoakCommand extends Verb {
     private static final String HEARTBEATS = TopicCatalogue.NODE_HEARTBEATS.name() + "-0";
 
     @Option(names = "--for", paramLabel = "DURATION", defaultValue = "2h", converter = DurationOption.class,
-            description = "How long. Default: ${DEFAULT-VALUE}")
+            description = "How long to run. Default: ${DEFAULT-VALUE}")
     private Duration length;
 
     @Option(names = "--profile", paramLabel = "PROFILE", defaultValue = "default",
-            description = "fast, default or careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profile: fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
     @Option(names = "--resume", paramLabel = "FILE", defaultValue = "soak.jsonl",
-            description = "Add a line for each trouble to this file. Default: ${DEFAULT-VALUE}")
+            description = "Append one line per fault to this file. Default: ${DEFAULT-VALUE}")
     private Path file;
 
-    @Option(names = "--summary", paramLabel = "FILE", description = "Only print the table of a file of measurements.")
+    @Option(names = "--summary", paramLabel = "FILE", description = "Print the table for this results file. Measure nothing.")
     private Path summary;
 
     @Override

@@ -20,13 +20,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "conformance",
         description = {
-            "Play scenarios of another HA manager on simulated clusters and judge what comes of them.",
-            "Where each guest runs, what is wanted of it, which nodes counted as dead. A scenario that needs what this manager "
-                    + "does not have is notSupported. Exit code 1 if one failed; without scenarios in the folder there is "
-                    + "nothing to judge."
+            "Run another HA manager's scenarios on the simulator and check the results.",
+            "It checks where each guest runs, its requested state, and which nodes were fenced. A scenario that needs "
+                    + "a feature Holdfast lacks is reported as notSupported. The exit code is 1 if a scenario fails, and 0 if "
+                    + "none fails or the folder has no scenarios.",
         },
         footerHeading = "%nExamples:%n",
-        footer = "  ./holdfast conformance ../scenarios -o json")
+        footer = {
+            "  ./holdfast conformance ../scenarios -o json",
+        })
 public final class ConformanceCommand extends Verb implements TopCommand {
 
     private static final String INDEX = "index.json";

@@ -21,23 +21,26 @@ import picocli.CommandLine.Option;
 /** The demonstration: a cluster, a database under load, a pulled plug, and the receipt. */
 @Command(
         name = "demo",
-        description = "Start three nodes with a database under load, pull the plug of one, and watch it come back.",
+        description = {
+            "Show a failover on a local three-node cluster.",
+            "It starts a database under load, powers off one node and measures how the database recovers.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast demo                                    the node that runs the database loses its power",
-            "  ./holdfast demo --pull worst --how silence         the one that is everything to the cluster, without a word",
-            "  ./holdfast demo --profile fast --runs 3 -o json    three times, one line of JSON each",
-            "  ./holdfast demo --storage zfs --interval 2s        on real ZFS pools; the lost rows are in what the node kept",
-            "  ./holdfast demo --guest postgres                   the PostgreSQL of this machine",
-            "  ./holdfast demo --guest vm                         a small virtual machine",
-            "  ./holdfast demo --keep --data /var/tmp/demo        and go on from there by hand",
+            "  ./holdfast demo                                   power off the node that runs the database",
+            "  ./holdfast demo --pull worst --how silence        worst case: the node with all roles goes silent",
+            "  ./holdfast demo --profile fast --runs 3 -o json   three runs, one JSON line each",
+            "  ./holdfast demo --storage zfs --interval 2s       use ZFS pools; the failed node keeps the lost rows",
+            "  ./holdfast demo --guest postgres                  use this machine's PostgreSQL",
+            "  ./holdfast demo --guest vm                        use a small virtual machine",
+            "  ./holdfast demo --keep --data /var/tmp/demo       leave the cluster running afterwards",
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:everything that was promised held, in every run",
-            "1:it did not, or the demo itself failed",
-            "2:wrong command line; nothing was started",
-            "3:no run failed, but one could not be brought to where it proves something",
+            "0:every run passed",
+            "1:a run failed, or the demo itself failed",
+            "2:invalid command line; nothing was started",
+            "3:no run failed, but one could not be set up as a valid test",
         })
 public final class DemoCommand extends Verb implements TopCommand {
 
@@ -48,29 +51,30 @@ public final class DemoCommand extends Verb implements TopCommand {
             names = "--guest",
             paramLabel = "KIND",
             defaultValue = "builtin",
-            description = "What runs on the cluster. builtin: a small database that comes with Holdfast. postgres: the "
-                    + "PostgreSQL that is installed here. vm: a small virtual machine, with the QEMU that is installed here. "
-                    + "vm-postgres: one with a PostgreSQL in it. Default: ${DEFAULT-VALUE}")
+            description = "The guest to run. builtin: a small database that comes with Holdfast. postgres: the "
+                    + "installed PostgreSQL. vm: a small virtual machine on the installed QEMU. vm-postgres: a "
+                    + "virtual machine with PostgreSQL in it. Default: ${DEFAULT-VALUE}")
     private String guest;
 
     @Option(
             names = "--pull",
             paramLabel = "WHOM",
             defaultValue = "owner",
-            description = "owner: the node that runs the database. worst: that it holds every other role too. Or the name "
-                    + "of a node: a, b or c. Default: ${DEFAULT-VALUE}")
+            description = "The node to power off. owner: the node that runs the database. worst: the same, after it "
+                    + "has taken all other roles too. Or a node name: a, b or c. Default: ${DEFAULT-VALUE}")
     private String pull;
 
     @Option(
             names = "--how",
             paramLabel = "HOW",
             defaultValue = "kill",
-            description = "kill: SIGKILL to all its processes, the others see resets. silence: its links fall silent first, "
-                    + "as in a real power loss. Default: ${DEFAULT-VALUE}")
+            description = "How the node fails. kill: all its processes get SIGKILL, and the other nodes see "
+                    + "connection resets. silence: its network links go silent first, as in a real power failure. "
+                    + "Default: ${DEFAULT-VALUE}")
     private How how;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "1",
-            description = "How often; the node is switched on again in between. Default: ${DEFAULT-VALUE}")
+            description = "Number of runs. The node is powered on again between runs. Default: ${DEFAULT-VALUE}")
     private int runs;
 
     @Option(
@@ -85,34 +89,34 @@ public final class DemoCommand extends Verb implements TopCommand {
             paramLabel = "DURATION",
             defaultValue = "5s",
             converter = DurationOption.class,
-            description = "From one snapshot of the database to the next, 1s to 24h. Default: ${DEFAULT-VALUE}")
+            description = "Time between snapshots of the database, 1s to 24h. Default: ${DEFAULT-VALUE}")
     private Duration interval;
 
     @Option(
             names = "--storage",
             paramLabel = "KIND",
             defaultValue = "directory",
-            description = "How the database's volume is kept and copied: directory, or zfs on pools of the demo's own (as "
-                    + "root, where infra/ci/prepare was run). With zfs the node is switched on again, and shows what it "
-                    + "kept. Default: ${DEFAULT-VALUE}")
+            description = "Storage for the database's volume: directory or zfs. zfs creates its own pools and needs "
+                    + "root and infra/ci/prepare. With zfs the demo powers the node on again and shows the data "
+                    + "it kept. Default: ${DEFAULT-VALUE}")
     private String storage;
 
     @Option(
             names = "--limit",
             paramLabel = "DURATION",
             converter = DurationOption.class,
-            description = "Within which the database must answer again. Default: 19s, 25s or 43s by profile")
+            description = "Time limit for the database to answer again. Default: 19s, 25s or 43s by profile")
     private Duration limit;
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
-            description = "Write the receipt of the last run into this file, as a page to be printed and filed.")
+            description = "Write the receipt of the last run to this file, as a printable HTML page.")
     private Path html;
 
     @Option(
             names = "--secure",
-            description = "With access control: certificates, passwords, access rules, signed beats.")
+            description = "Turn on access control: certificates, passwords, access rules and signed heartbeats.")
     private boolean secure;
 
     @Option(names = "--keep", description = "Leave the cluster running at the end, all nodes on.")

@@ -10,17 +10,18 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "scenario",
         description = {
-            "Tell stories about a cluster: what is there, what is done, and what happens then, to a tenth of a second.",
-            "They run on the simulator; no cluster is needed and none is started. Write your own in a text file."
+            "Run scenario files and compare the result with what they expect.",
+            "A scenario is a text file with a cluster, commands and the expected events, timed to 0.1 s. Scenarios "
+                    + "run on the simulator and need no cluster. You can write your own.",
         },
         subcommands = {ScenarioList.class, ScenarioShow.class, ScenarioRun.class, ScenarioCommands.class},
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast scenario list                     the stories there are",
-            "  ./holdfast scenario run owner-pulled         one of them, with what happens",
-            "  ./holdfast scenario run                      all of them: does the cluster behave as they say?",
-            "  ./holdfast scenario commands                 what may be done in one",
-            "  ./holdfast scenario run my.txt --update      write into your own what happens",
+            "  ./holdfast scenario list                  list the built-in scenarios",
+            "  ./holdfast scenario run owner-pulled      run one and show its events",
+            "  ./holdfast scenario run                   run all and check the results",
+            "  ./holdfast scenario commands              list the commands a scenario can use",
+            "  ./holdfast scenario run my.txt --update   write the actual events into your file",
         })
 public final class ScenarioCommand implements Runnable, TopCommand {
 

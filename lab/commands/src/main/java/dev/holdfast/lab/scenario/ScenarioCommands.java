@@ -8,7 +8,13 @@ import dev.holdfast.view.output.Listing;
 import picocli.CommandLine.Command;
 
 /** What may be done in a scenario. */
-@Command(name = "commands", description = "List what may be done in a scenario.")
+@Command(
+        name = "commands",
+        description = "List the commands that a scenario can use.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast scenario commands",
+        })
 final class ScenarioCommands extends Verb {
 
     @Override

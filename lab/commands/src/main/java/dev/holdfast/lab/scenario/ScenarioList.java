@@ -11,10 +11,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Lists scenarios. */
-@Command(name = "list", description = "List the scenarios of a folder.")
+@Command(
+        name = "list",
+        description = "List the scenarios in a folder.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast scenario list",
+            "  ./holdfast scenario list my-scenarios",
+        })
 final class ScenarioList extends Verb {
 
-    @Parameters(arity = "0..1", paramLabel = "DIR", description = "The folder. Default: Holdfast's own")
+    @Parameters(arity = "0..1", paramLabel = "DIR", description = "The folder. Default: the built-in scenarios")
     private Path folder;
 
     @Override

@@ -16,12 +16,17 @@ import picocli.CommandLine.Parameters;
 /** Runs scenarios on the simulator and compares what happens with what they expect. */
 @Command(
         name = "run",
-        description = "Run scenarios on the simulator and compare what happens with what they expect, line by line.",
+        description = "Run scenarios on the simulator and compare actual with expected events.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast scenario run owner-pulled      run one and show its events",
+            "  ./holdfast scenario run my.txt --update   write the actual events into your file",
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all is as expected, or nothing was",
-            "1:something differs, or an invariant does not hold",
-            "2:a file is not as it has to be; nothing was run",
+            "0:all events are as expected, or the scenario expects none",
+            "1:an event differs, or an invariant is violated",
+            "2:a file is invalid; nothing was run",
         })
 final class ScenarioRun extends Verb {
 
@@ -34,10 +39,10 @@ final class ScenarioRun extends Verb {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "Files, folders of them, or names of Holdfast's own. Default: all of Holdfast's own")
+            description = "Files, folders, or names of built-in scenarios. Default: all built-in scenarios")
     private List<String> names = List.of();
 
-    @Option(names = "--update", description = "Write what happens into the files, in place of what was expected.")
+    @Option(names = "--update", description = "Replace the expected events in the files with the actual events.")
     private boolean update;
 
     @Override

@@ -12,10 +12,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Shows a scenario as it is written. */
-@Command(name = "show", description = "Show a scenario as it is written, without running it.")
+@Command(
+        name = "show",
+        description = "Print a scenario without running it.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast scenario show owner-pulled",
+        })
 final class ScenarioShow extends Verb {
 
-    @Parameters(paramLabel = "FILE", description = "Its file, or the name of one of Holdfast's own.")
+    @Parameters(paramLabel = "FILE", description = "A scenario file, or the name of a built-in scenario.")
     private String name;
 
     @Override

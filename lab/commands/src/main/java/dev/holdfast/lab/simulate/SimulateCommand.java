@@ -19,17 +19,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "simulate",
         description = {
-            "Run simulated clusters: the decisions, leases and agents of the product, and faults from a seed.",
-            "One seed is one run, always the same. What is tolerated must never end in a violation; what is beyond",
-            "that must, sooner or later, be found."
+            "Run simulated clusters with random faults and check the invariants.",
+            "The simulator runs Holdfast's decisions, leases and agents. The same seed always gives the same run. "
+                    + "Tolerated faults must never cause a violation. With other faults, the simulator must find a violation in "
+                    + "some run.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast simulate --seeds 20000                   everything that the protocol tolerates",
-            "  ./holdfast simulate --seeds 1 --from 81             one run again",
-            "  ./holdfast simulate --seeds 200 --faults beyond     what no protocol can survive, which must be found",
-            "  ./holdfast simulate --faults help                   what can go wrong",
-            "  ./holdfast simulate --mutate all                    whether the simulator sees known mistakes",
+            "  ./holdfast simulate --seeds 20000                 inject all tolerated faults",
+            "  ./holdfast simulate --seeds 1 --from 81           repeat one run",
+            "  ./holdfast simulate --seeds 200 --faults beyond   add faults that must cause a violation",
+            "  ./holdfast simulate --faults help                 list the faults",
+            "  ./holdfast simulate --mutate all                  check that the simulator finds known bugs",
         })
 public final class SimulateCommand extends Verb implements TopCommand {
 
@@ -50,18 +51,19 @@ public final class SimulateCommand extends Verb implements TopCommand {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "3, 4 or 5 machines; of 4, three are voters. Default: ${DEFAULT-VALUE}")
+            description = "Number of nodes: 3, 4 or 5. With 4 nodes, three are voters. Default: ${DEFAULT-VALUE}")
     private int nodes;
 
     @Option(
             names = "--faults",
             paramLabel = "SET",
             defaultValue = "assumed",
-            description = "assumed (what is tolerated), beyond (all), names separated by commas, or help. "
-                    + "Default: ${DEFAULT-VALUE}")
+            description = "Faults to inject: assumed (the tolerated ones), beyond (all), or names separated by "
+                    + "commas. help lists them. Default: ${DEFAULT-VALUE}")
     private String faults;
 
-    @Option(names = "--mutate", paramLabel = "ID", description = "Look for a known mistake: its id, all, or help.")
+    @Option(names = "--mutate", paramLabel = "ID",
+            description = "Add a known bug and check that it is found: its id, or all. help lists them.")
     private String mutate;
 
     @Override

@@ -13,15 +13,21 @@ import picocli.CommandLine.Command;
 @Command(
         name = "doctor",
         description = {
-            "Look the whole cluster over and say, one line each, what was measured, what it should be, and what to do.",
-            "Nothing is changed, and it ends within 15 s whatever answers. The disks of nodes are looked at "
-                    + "where their folders are on this machine."
+            "Check the whole cluster and say what to fix.",
+            "Each check shows the measured value, the expected value and the next step. The command changes nothing "
+                    + "and ends within 15 s, even if nodes do not answer. It checks a node's disk only if the node's folder is "
+                    + "on this machine.",
         },
-        exitCodeListHeading = "%nExit codes, as monitors expect them:%n",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast doctor           run all checks",
+            "  ./holdfast doctor -o json   print the results as JSON",
+        },
+        exitCodeListHeading = "%nExit codes, as monitoring systems expect them:%n",
         exitCodeList = {
-            "0:all is well",
-            "1:something will not work in some case that is to be expected",
-            "2:something does not work; or a wrong command line",
+            "0:all checks passed",
+            "1:warning: something will fail in a likely situation",
+            "2:failure: something does not work, or the command line is invalid",
             "3:there is no cluster in the folder",
         })
 public final class DoctorCommand extends Verb implements TopCommand {

@@ -36,26 +36,27 @@ import picocli.CommandLine.Parameters;
 /** A rehearsal on the live cluster. */
 @Command(
         name = "drill",
-        description = "Rehearse on the live cluster, within what the owners of its guests allow, and file the receipts.",
-        footerHeading = "%n",
+        description = {
+            "Test switchover or failover on the live cluster and save the receipts.",
+            "Without --pull, each guest moves to another node and back. This causes two short outages and no data loss.",
+            "With --pull, a node loses power (all its processes get SIGKILL), its guests fail over, and the node is "
+                    + "powered on again. This works only if all nodes run on one machine.",
+            "The 'drill:' key in a guest's specification sets what is allowed: forbidden, switchover (the default) or "
+                    + "pull. The cluster refuses the drill unless it is healthy, and records every step in its log. Receipts "
+                    + "are saved as HTML and JSON in receipts/ in the cluster's folder.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "Without --pull each guest moves to another node in order and back: two short outages, no loss. With --pull a",
-            "node loses its power (SIGKILL to all its processes; on clusters of one host), its guests are recovered",
-            "elsewhere, and it is switched on again. Each guest's specification says what may be done with it: 'drill:",
-            "forbidden', 'switchover' (the default) or 'pull'. All must be well beforehand: the log answers whether it is,",
-            "and every step is a record on it. The receipts are filed as pages and JSON in the cluster's folder, receipts/.",
-            "",
-            "Examples:",
-            "  ./holdfast drill                      move every guest that may be moved, there and back",
-            "  ./holdfast drill shop-db --check      may it be done now? Nothing is done",
-            "  ./holdfast drill --pull shop-db --yes take the power from the node that runs shop-db",
+            "  ./holdfast drill                        move every guest that allows it, and move it back",
+            "  ./holdfast drill shop-db --check        only check whether a drill is allowed now",
+            "  ./holdfast drill --pull shop-db --yes   power off the node that runs shop-db",
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:it went as it should",
-            "1:refused, or it did not; what went wrong is said",
-            "2:wrong command line; nothing was done",
-            "3:no cluster, none that answers, or no quorum",
+            "0:the drill passed",
+            "1:the drill was refused or failed; the output says why",
+            "2:invalid command line; nothing was done",
+            "3:no cluster, no answer from the cluster, or no quorum",
         })
 public final class DrillCommand extends Verb implements TopCommand {
 
@@ -65,24 +66,24 @@ public final class DrillCommand extends Verb implements TopCommand {
     private static final Duration RECOVERED_WITHIN = Duration.ofMinutes(1);
     private static final String FOLDER = "receipts";
 
-    @Parameters(arity = "0..*", paramLabel = "GUEST", description = "Which guests to move. Default: all that may be moved")
+    @Parameters(arity = "0..*", paramLabel = "GUEST", description = "The guests to move. Default: all guests that allow it")
     private List<String> guests = List.of();
 
     @Option(
             names = "--pull",
             paramLabel = "NODE|GUEST",
-            description = "Take the power from this node, or from the one that runs this guest.")
+            description = "Power off this node, or the node that runs this guest.")
     private String pull;
 
-    @Option(names = "--yes", description = "Needed with --pull: the outage and the loss are real.")
+    @Option(names = "--yes", description = "Confirm --pull. The outage and the data loss are real.")
     private boolean yes;
 
     @Option(
             names = "--max-rpo",
             paramLabel = "DURATION",
             converter = DurationOption.class,
-            description = "Refuse it if the newest copy elsewhere of a guest concerned is older. Default: twice the guest's "
-                    + "replication interval, at least 10s")
+            description = "Refuse the drill if an affected guest's newest replica is older than this. Default: twice "
+                    + "the guest's replication interval, at least 10s")
     private Duration maxLoss;
 
     @Option(
@@ -92,7 +93,7 @@ public final class DrillCommand extends Verb implements TopCommand {
             description = "How long a guest may take to answer again. Default: 1m; with --pull 1m after its node can be fenced")
     private Duration within;
 
-    @Option(names = "--check", description = "Only say whether anything speaks against it; nothing is asked of the cluster.")
+    @Option(names = "--check", description = "Only check whether the drill is allowed now. Change nothing.")
     private boolean check;
 
     @Mixin
