@@ -181,6 +181,34 @@
         </plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
+          <!-- This and the next are run by infra/ci/lint, which names the files. -->
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <upToDateChecking><enabled>false</enabled></upToDateChecking>
+            <java>
+              <includes>${lint.files}</includes>
+              <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-checkstyle-plugin</artifactId>
+          <version>3.6.0</version>
+          <dependencies>
+            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.4.0</version></dependency>
+          </dependencies>
+          <configuration>
+            <configLocation>infra/lint/checkstyle.xml</configLocation>
+            <sourceDirectories><sourceDirectory>${project.basedir}</sourceDirectory></sourceDirectories>
+            <includes>${lint.files}</includes>
+            <includeResources>false</includeResources>
+            <includeTestResources>false</includeTestResources>
+          </configuration>
+        </plugin>
+        <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
           <version>1.15</version>

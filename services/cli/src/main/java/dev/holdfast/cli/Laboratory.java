@@ -28,7 +28,9 @@ final class Laboratory {
     }
 
     private static CommandLine standIn(String name) {
-        CommandLine line = new CommandLine(new NotInstalled(name)).setCommandName(name).setUnmatchedOptionsArePositionalParams(true);
+        CommandLine line = new CommandLine(new NotInstalled(name))
+                .setCommandName(name)
+                .setUnmatchedOptionsArePositionalParams(true);
         line.getCommandSpec().usageMessage().footer("Example:", "  apt install ./holdfast-lab.deb");
         return line;
     }
@@ -47,7 +49,8 @@ final class Laboratory {
 
         @Override
         public void run() {
-            throw Failure.badInput("'" + name + "' is in the package holdfast-lab. Install it with: apt install ./holdfast-lab.deb");
+            throw Failure.badInput(
+                    "'" + name + "' is in the package holdfast-lab. Install it with: apt install ./holdfast-lab.deb");
         }
     }
 }

@@ -19,13 +19,17 @@ public final class LocalAccess {
     /** @throws Failure if none of the nodes is switched on */
     public static void requireRunning(LocalCluster cluster) {
         if (!cluster.isRunning()) {
-            throw Failure.noAnswer("the cluster in " + cluster.folder().root() + " is down: start it with './holdfast up'");
+            throw Failure.noAnswer(
+                    "the cluster in " + cluster.folder().root() + " is down: start it with './holdfast up'");
         }
     }
 
     /** The voters that are not switched on. */
     public static MissingVoters missingVoters(LocalCluster cluster) {
         List<String> voters = cluster.config().voters();
-        return new MissingVoters(voters.size(), voters.stream().filter(voter -> !cluster.node(voter).isOn()).toList(), "are off");
+        return new MissingVoters(
+                voters.size(),
+                voters.stream().filter(voter -> !cluster.node(voter).isOn()).toList(),
+                "are off");
     }
 }
