@@ -16,6 +16,7 @@
   <properties>
     <jdeb.skip>false</jdeb.skip>
     <!-- Of the toolchain. -->
+    <java>java</java>
     <jlink>jlink</jlink>
     <runtime>${project.build.directory}/runtime</runtime>
     <laboratory>holdfast-lab-*,holdfast-simulator-*</laboratory>
@@ -28,6 +29,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>man-pages-and-completion</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${jdeb.skip}</skip>
+              <executable>${java}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Dholdfast.home=/usr/lib/holdfast</argument>
+                <argument>-cp</argument>
+                <argument>${project.basedir}/../../services/cli/target/lib/*</argument>
+                <argument>dev.holdfast.lab.manual.ManualMain</argument>
+                <argument>${project.build.directory}/share</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
@@ -63,8 +87,12 @@
             <data>
               <src>${project.basedir}/../../docs</src>
               <type>directory</type>
-              <includes>*.md,*.yaml</includes>
               <mapper><type>perm</type><prefix>/usr/share/doc/holdfast</prefix></mapper>
+            </data>
+            <data>
+              <src>${project.build.directory}/share</src>
+              <type>directory</type>
+              <mapper><type>perm</type><prefix>/usr/share</prefix></mapper>
             </data>
             <data>
               <src>${project.basedir}/needrestart.conf</src>
@@ -117,7 +145,7 @@
       <!-- Maven itself runs on the right JDK, and selects no toolchain. -->
       <id>own-jdk</id>
       <activation><jdk>25</jdk></activation>
-      <properties><jlink>${java.home}/bin/jlink</jlink></properties>
+      <properties><java>${java.home}/bin/java</java><jlink>${java.home}/bin/jlink</jlink></properties>
     </profile>
     <profile>
       <!-- The same package with a Java runtime in it. -->
