@@ -37,7 +37,7 @@ public record DeadLetter(
 
     @Override
     public String summary() {
-        return topic + "@" + offset + " put aside by " + by + ": " + field
+        return topic + "@" + offset + " rejected by " + by + ": " + field
                 + (excerpt.isEmpty() ? ": " : " is " + excerpt + ": ") + reason;
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.encoding;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestPhase;
@@ -67,6 +68,6 @@ final class Summary {
                     case GuestPhase.Handing handing -> "moving from " + handing.source() + " to " + handing.target();
                     case GuestPhase.Errored errored -> "in error: " + errored.reason();
                 }
-                + (guest.waiting() == null ? "" : ", waits: " + guest.waiting().reason());
+                + (guest.waiting() == null ? "" : ", waits: " + PlainReason.of(guest.waiting().reason()));
     }
 }

@@ -61,7 +61,7 @@ class ReadingTest {
         Received received = decoder.decode(
                 new Origin(BEATS.name(), 0, 42, NOON), record.key(), record.value(), record.headers());
         assertThat(received).isEqualTo(new Received.Message(
-                new Origin("node.heartbeats", 0, 42, NOON), "a", "a/2.1 beat 7 running [db]", beat(),
+                new Origin("node.heartbeats", 0, 42, NOON), "a", "a/2.1 heartbeat 7 running [db]", beat(),
                 Optional.of(new CloudEvent(
                         "id-1", "dev.holdfast.Heartbeat", "/holdfast/demo/a/heartbeat", NOON, "a"))));
     }
@@ -182,7 +182,7 @@ class ReadingTest {
         assertThat(back.body()).usingRecursiveComparison().isEqualTo(letter);
         assertThat(letter.letterKey()).isEqualTo("node.heartbeats@42");
         assertThat(back.summary()).isEqualTo(
-                "node.heartbeats@42 put aside by quorum: value is 0x010203: does not begin with 0x00 and a schema id");
+                "node.heartbeats@42 rejected by quorum: value is 0x010203: does not begin with 0x00 and a schema id");
     }
 
     private static byte[] mutated(byte[] valid, Random random) {

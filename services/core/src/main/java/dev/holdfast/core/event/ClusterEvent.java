@@ -38,7 +38,7 @@ public sealed interface ClusterEvent extends Event {
     record ClusterThawed(String reason) implements ClusterEvent {
         @Override
         public String summary() {
-            return "cluster thawed: " + reason;
+            return "cluster thawed: " + PlainReason.of(reason);
         }
     }
 
@@ -62,7 +62,7 @@ public sealed interface ClusterEvent extends Event {
     record ColdStartNoticed(String returned) implements ClusterEvent {
         @Override
         public String summary() {
-            return "cold start of the whole cluster: back are " + returned;
+            return "cold start of the whole cluster; nodes back so far: " + returned;
         }
     }
 

@@ -44,7 +44,7 @@ public sealed interface GuestEvent extends Event {
     record GuestDeclared(String guest, GuestSpec spec) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + " declared, to be " + spec.requestedState().name().toLowerCase(java.util.Locale.ROOT);
+            return guest + " declared, requested state: " + spec.requestedState().name().toLowerCase(java.util.Locale.ROOT);
         }
     }
 
@@ -52,7 +52,7 @@ public sealed interface GuestEvent extends Event {
     record DataTakenOver(String guest, EarlierData data) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + " goes on with the data of the removed guest of that name, the newest of which is on "
+            return guest + " takes over the data of the removed guest with the same name; the newest copy is on "
                     + data.newestOn().orElse(data.node());
         }
     }
@@ -65,7 +65,7 @@ public sealed interface GuestEvent extends Event {
     record GuestRemoving(String guest, boolean leaveRunning) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + (leaveRunning ? " is left alone, and forgotten once it has ended" : " is being removed");
+            return guest + (leaveRunning ? " keeps running and is removed when it ends" : " is being removed");
         }
     }
 
@@ -81,7 +81,7 @@ public sealed interface GuestEvent extends Event {
     record GuestRequested(String guest, RequestedState state) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + " is wanted " + state.name().toLowerCase(java.util.Locale.ROOT);
+            return guest + ": requested state is now " + state.name().toLowerCase(java.util.Locale.ROOT);
         }
     }
 
@@ -98,7 +98,7 @@ public sealed interface GuestEvent extends Event {
     record MoveEnded(String guest, boolean arrived, String reason) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + (arrived ? " moved: " : " not moved: ") + reason;
+            return guest + (arrived ? " moved: " : " not moved: ") + PlainReason.of(reason);
         }
     }
 
@@ -115,7 +115,8 @@ public sealed interface GuestEvent extends Event {
 
         @Override
         public String summary() {
-            return guest + " waits: " + reason + (refused.isEmpty() ? "" : " (" + String.join("; ", refused) + ")");
+            return guest + " waits: " + PlainReason.of(reason)
+                    + (refused.isEmpty() ? "" : " (" + String.join("; ", refused) + ")");
         }
     }
 
@@ -141,7 +142,7 @@ public sealed interface GuestEvent extends Event {
             implements ReplicaCommand {
         @Override
         public String summary() {
-            return guest + ": last increment from " + node + " to " + target;
+            return guest + ": send the final snapshot from " + node + " to " + target;
         }
     }
 
@@ -182,7 +183,7 @@ public sealed interface GuestEvent extends Event {
             implements ReplicaCommand {
         @Override
         public String summary() {
-            return guest + (hold ? ": hold replication from " : ": go on with replication from ") + node;
+            return guest + (hold ? ": pause replication from " : ": resume replication from ") + node;
         }
     }
 
@@ -212,7 +213,7 @@ public sealed interface GuestEvent extends Event {
     record ReplicationResumed(String guest) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + "'s replication goes on";
+            return guest + "'s replication is resumed";
         }
     }
 
@@ -238,7 +239,7 @@ public sealed interface GuestEvent extends Event {
     record AttemptVoid(String guest, String node, String reason) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + ": attempt on " + node + " void: " + reason;
+            return guest + ": attempt on " + node + " cancelled: " + PlainReason.of(reason);
         }
     }
 
@@ -266,7 +267,7 @@ public sealed interface GuestEvent extends Event {
             implements GuestCommand {
         @Override
         public String summary() {
-            return guest + ": stop on " + node + ": " + reason;
+            return guest + ": stop on " + node + ": " + PlainReason.of(reason);
         }
     }
 
@@ -302,7 +303,7 @@ public sealed interface GuestEvent extends Event {
             implements GuestEvent {
         @Override
         public String summary() {
-            return guest + " cannot run on " + runner + ": " + proof;
+            return guest + " is not running on " + runner + ": " + PlainReason.of(proof);
         }
     }
 
@@ -310,7 +311,7 @@ public sealed interface GuestEvent extends Event {
     record RunnerFound(String guest, Runner runner) implements GuestEvent {
         @Override
         public String summary() {
-            return guest + " may be running on " + runner + ", which this log did not issue";
+            return guest + " may be running on " + runner + ", but the log has no such start";
         }
     }
 
@@ -397,7 +398,7 @@ public sealed interface GuestEvent extends Event {
         @Override
         public String summary() {
             return aside.isEmpty()
-                    ? guest + ": superseded volume on " + node + " held nothing of its own"
+                    ? guest + ": superseded volume on " + node + " had no unreplicated data"
                     : guest + ": divergent volume on " + node + " kept as " + aside + ", " + divergentBytes + " bytes";
         }
     }

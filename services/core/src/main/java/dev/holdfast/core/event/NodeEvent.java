@@ -44,7 +44,7 @@ public sealed interface NodeEvent extends Event {
     record NodeSuspected(String node, Incarnation incarnation, long lastOffset) implements NodeEvent {
         @Override
         public String summary() {
-            return node + "/" + incarnation + " suspected: silent since offset " + lastOffset;
+            return node + "/" + incarnation + " suspected: no heartbeat since offset " + lastOffset;
         }
     }
 
@@ -58,7 +58,7 @@ public sealed interface NodeEvent extends Event {
     record ImpersonationRejected(String node, String topic, long offset, String reason) implements NodeEvent {
         @Override
         public String summary() {
-            return topic + "@" + offset + " is not of " + node + ": " + reason;
+            return topic + "@" + offset + " rejected, it only claims to be from node " + node + ": " + reason;
         }
     }
 
@@ -66,7 +66,7 @@ public sealed interface NodeEvent extends Event {
     record SuspicionCleared(String node, Incarnation incarnation) implements NodeEvent {
         @Override
         public String summary() {
-            return node + "/" + incarnation + " beats again";
+            return node + "/" + incarnation + " sends heartbeats again";
         }
     }
 
@@ -78,9 +78,14 @@ public sealed interface NodeEvent extends Event {
             return node.equals(who) && !living.isNewerThan(incarnation);
         }
 
+        /** Goes into the state and into {@code GuestRecovered.fence}. Replay compares it: never reword it. */
+        public String storedText() {
+            return node + "/" + incarnation + " fenced: " + proof;
+        }
+
         @Override
         public String summary() {
-            return node + "/" + incarnation + " fenced: " + proof;
+            return node + "/" + incarnation + " fenced: " + PlainReason.of(proof);
         }
     }
 
@@ -138,17 +143,17 @@ public sealed interface NodeEvent extends Event {
         @Override
         public String summary() {
             return verdict == null
-                    ? node + " keeps no pool any more"
+                    ? node + " no longer has a pool"
                     : node + "'s " + verdict.says() + "; " + consequence();
         }
 
         private String consequence() {
             return switch (verdict.standing()) {
                 case FIT, WARNS -> from != null && !from.takesGuests()
-                        ? "guests may come to it again"
+                        ? "the node takes guests again"
                         : "guests may run there";
-                case UNREADABLE -> "its guests stay where they are, and none comes";
-                case FULL, FAULTED -> "its guests leave where their policy and another node let them, and none comes";
+                case UNREADABLE -> "its guests stay, but it takes no new guests";
+                case FULL, FAULTED -> "it takes no new guests; its guests move away if policy allows and a node can take them";
             };
         }
     }
@@ -172,7 +177,7 @@ public sealed interface NodeEvent extends Event {
     record BeatRefused(String node, Incarnation incarnation, long offset, String reason) implements NodeEvent {
         @Override
         public String summary() {
-            return "beat of " + node + "/" + incarnation + " refused: " + reason;
+            return "heartbeat of " + node + "/" + incarnation + " refused: " + reason;
         }
     }
 }

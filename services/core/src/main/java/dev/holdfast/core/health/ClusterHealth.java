@@ -87,23 +87,23 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
 
     private static Finding outdated(Duration age, Duration lease) {
         return Finding.failure(Area.LOG, Finding.CLUSTER,
-                (age == null ? "No heartbeat arrives, and the clocks do not tell since when"
+                (age == null ? "No heartbeat arrives, and the time of the last one is unknown"
                         : "No heartbeat for " + rounded(age) + ", longer than a lease (" + DurationText.of(lease) + ")")
-                        + ": what was read is from before, and nothing of it is known to run now",
-                "bring nodes back, or ask from another machine; 'doctor' looks each node over");
+                        + ": this data is old, and it is unknown which guests run now",
+                "bring nodes back, or ask from another machine; 'doctor' checks each node");
     }
 
     private static void log(HealthFacts facts, Duration lease, List<Finding> findings) {
         if (facts.age().compareTo(STANDS_STILL) >= 0) {
             findings.add(Finding.failure(Area.LOG, Finding.CLUSTER,
-                    "No heartbeat for " + rounded(facts.age()) + ": guests are ended if none comes within a lease ("
+                    "No heartbeat for " + rounded(facts.age()) + ": guests are killed if none arrives within a lease ("
                             + DurationText.of(lease) + ")",
-                    "look again: a broker may be taking over"));
+                    "check again: a broker may be taking over"));
         }
         if (facts.undecided().compareTo(lease) >= 0) {
             findings.add(Finding.failure(Area.LOG, Finding.CLUSTER,
-                    "Nothing was decided for " + rounded(facts.undecided()) + ": no guest would be started elsewhere",
-                    "'doctor' says which node decides; see logs/node.log there"));
+                    "Nothing was decided for " + rounded(facts.undecided()) + ": no failover is possible",
+                    "'doctor' shows which node decides; see logs/node.log there"));
         }
     }
 
@@ -112,7 +112,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         ClusterSettings settings = state.settings();
         if (state.frozen() != null) {
             findings.add(Finding.failure(Area.MAJORITY, Finding.CLUSTER, "FROZEN, nothing is started: " + state.frozen().reason(),
-                    "it ends by itself once every voter has beaten or is fenced; bring back those that are missing"));
+                    "bring back the missing nodes; this ends when every voter has sent a heartbeat or is fenced"));
         }
         if (state.suspended() || !Majority.reached(state.liveVoters(), settings.voters().size())) {
             findings.add(Finding.failure(Area.MAJORITY, Finding.CLUSTER,
@@ -128,7 +128,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                     "COLD START: waiting for " + String.join(", ", awaited)
                             + (facts.coldStartLeft() == null ? ""
                                     : ", for " + facts.coldStartLeft().toSeconds() + " s of log time at the most"),
-                    "a guest whose newest data is there does not wait after './holdfast guest accept-loss GUEST'"));
+                    "start those nodes; to start a guest without its newest data, run './holdfast guest accept-loss GUEST'"));
         }
     }
 
@@ -143,7 +143,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                     advice(node)));
         } else if (node.closed() != null) {
             findings.add(Finding.warning(Area.NODE, name, "Node " + name + " takes no guests: it is " + node.closed(),
-                    "'node maintenance off " + name + "', or start it anew, once it is to take guests again"));
+                    "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
         }
         if (node.isLive() && !node.hasGuard()) {
             findings.add(Finding.failure(Area.GUARD, name, "Node " + name + " takes no guests: it has no guard",
@@ -152,7 +152,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         if (node.poolVerdict() != null && node.poolStanding() != PoolStanding.FIT) {
             findings.add(new Finding(Area.POOL, name, node.poolStanding() != PoolStanding.WARNS,
                     "Node " + name + ": its " + node.poolVerdict().says(),
-                    "'zpool status' on the machine; replace the device, or make room"));
+                    "run 'zpool status' on the machine; replace the device or free some space"));
         }
     }
 
@@ -170,7 +170,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
     private static String advice(NodeState node) {
         return switch (node.liveness()) {
             case ABSENT, STOPPED -> "start it";
-            case SUSPECT, LAPSED -> "look at the machine: it may be back by itself";
+            case SUSPECT, LAPSED -> "check the machine; it may come back by itself";
             case FENCED -> "run 'doctor' on its machine (a disk may be full), then repair and start it; "
                     + "if the machine is lost, 'node replace " + node.name() + "'";
             case LIVE -> "";

@@ -1,6 +1,7 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.GuestLinks;
+import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.Finding.Area;
@@ -62,23 +63,23 @@ public final class GuestFindings {
                 return;
             }
             findings.add(failed(name, "is in error: " + because(errored.reason(), failure),
-                    "mend that, then 'guest clear " + name + "'" + printed(name, failure)));
+                    "fix the cause, then run 'guest clear " + name + "'" + printed(name, failure)));
         } else if (!guest.isWanted()) {
             return;
         } else if (PlannedChange.isUnderWay(guest, facts)) {
             if (PlannedChange.takesLong(guest, facts)) {
                 findings.add(Finding.warning(Area.GUEST, name, "Guest " + name + " " + underWay(guest.phase())
-                        + ", and that takes long", "'events --guest " + name + "' says what is under way"));
+                        + ", and this is taking too long", "'events --guest " + name + "' shows the progress"));
             }
         } else if (isStuck(guest)) {
             findings.add(failed(name, "waits: " + waiting(guest.waiting().reason(), failure),
-                    "'why " + name + "' says more" + printed(name, failure)));
+                    "'why " + name + "' shows details" + printed(name, failure)));
         } else if (guest.phase() instanceof GuestPhase.Running running && !running.answering()) {
             Duration within = guest.spec().probe().timing()
                     .after(guest.attempts().inAll(guest.spec().restart())).startWithin();
             findings.add(failed(name, "runs on " + running.runner().node() + " and does not answer" + why,
-                    "it has " + DurationText.of(within) + " for that after a start; if it only needs longer, 'guest set " + name
-                            + " probe.startWithin=10m' counts at once" + printed(name, failure)));
+                    "it must answer within " + DurationText.of(within) + " of its start; if it needs longer, 'guest set " + name
+                            + " probe.startWithin=10m' applies at once" + printed(name, failure)));
         } else if (guest.phase() instanceof GuestPhase.Running running) {
             if (!facts.state().node(running.runner().node()).isLive()) {
                 findings.add(failed(name, "ran on " + running.runner().node() + ", which is not live",
@@ -86,7 +87,7 @@ public final class GuestFindings {
             }
         } else {
             findings.add(failed(name, underWay(guest.phase()) + why,
-                    "'events --guest " + name + "' says what is under way" + printed(name, failure)));
+                    "'events --guest " + name + "' shows the progress" + printed(name, failure)));
         }
     }
 
@@ -112,11 +113,12 @@ public final class GuestFindings {
     }
 
     /** Why it waits. If that is the next try after a failure, what failed stands first. */
-    public static String waiting(String reason, HealthFacts.Failure failure) {
+    public static String waiting(String stored, HealthFacts.Failure failure) {
+        String reason = PlainReason.of(stored);
         if (failure == null) {
             return reason;
         }
-        return reason.startsWith(NEXT_TRY)
+        return stored.startsWith(NEXT_TRY)
                 ? because(reason, failure)
                 : reason + "; it failed on " + failure.node() + ": " + failure.why();
     }
@@ -129,18 +131,18 @@ public final class GuestFindings {
     private static String printed(String guest, HealthFacts.Failure failure) {
         return failure == null || !failure.ran()
                 ? ""
-                : "; what it printed is in logs/guest-" + guest + ".log of node " + failure.node();
+                : "; its output is in logs/guest-" + guest + ".log of node " + failure.node();
     }
 
     private static String underWay(GuestPhase phase) {
         return switch (phase) {
             case GuestPhase.Idle _ -> "does not run";
-            case GuestPhase.Promoting(long _, String node, var _) -> "does not run yet: its copy on " + node + " is made ready";
-            case GuestPhase.Promoted(long _, String node, var _) -> "does not run yet: its copy on " + node + " is ready";
+            case GuestPhase.Promoting(long _, String node, var _) -> "does not run yet: its replica on " + node + " is being promoted";
+            case GuestPhase.Promoted(long _, String node, var _) -> "does not run yet: its replica on " + node + " is promoted";
             case GuestPhase.Starting(var runner) -> "is being started on " + runner.node();
             case GuestPhase.Running(var runner, boolean _, var _) -> "runs on " + runner.node();
             case GuestPhase.Stopping(var runner, boolean failing) -> failing
-                    ? "did not answer on " + runner.node() + ": it is ended there and started again"
+                    ? "did not answer on " + runner.node() + " and is being restarted"
                     : "is being stopped on " + runner.node();
             case GuestPhase.Handing handing -> "is moving from " + handing.source() + " to " + handing.target();
             case GuestPhase.Errored errored -> "is in error: " + errored.reason();
@@ -205,7 +207,7 @@ public final class GuestFindings {
     }
 
     private static String advice(GuestState guest) {
-        return "'replicas " + guest.name() + "' says why; 'replicate now " + guest.name() + "' tries at once";
+        return "'replicas " + guest.name() + "' shows why; 'replicate now " + guest.name() + "' retries at once";
     }
 
     private static Duration after(Duration interval, int intervals) {

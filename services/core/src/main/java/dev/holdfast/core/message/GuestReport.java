@@ -48,6 +48,7 @@ public sealed interface GuestReport extends Message {
             return new GuestStopped(guest, epoch, node, incarnation, at, asked, detail, since);
         }
 
+        /** Stored as {@code RunnerDischarged.proof}. Replay compares it: never reword it. */
         @Override
         public String summary() {
             return guest + (asked ? " stopped on " : " ended by itself on ") + node + " under epoch " + epoch + ": "
@@ -74,6 +75,7 @@ public sealed interface GuestReport extends Message {
             return refused && reason.startsWith(OLDER_VOLUME);
         }
 
+        /** Stored as {@code RunnerDischarged.proof}. Replay compares it: never reword it. */
         @Override
         public String summary() {
             return guest + " did not start on " + node + " under epoch " + epoch + ": " + reason;
@@ -85,7 +87,7 @@ public sealed interface GuestReport extends Message {
             implements GuestReport {
         @Override
         public String summary() {
-            return guest + " does not end on " + node + " under epoch " + epoch + ": " + reason;
+            return guest + " could not be stopped on " + node + " under epoch " + epoch + ": " + reason;
         }
     }
 

@@ -85,6 +85,6 @@ public record Heartbeat(
 
     @Override
     public String summary() {
-        return node + "/" + incarnation + " beat " + seq + (running.isEmpty() ? "" : " running " + running.keySet());
+        return node + "/" + incarnation + " heartbeat " + seq + (running.isEmpty() ? "" : " running " + running.keySet());
     }
 }

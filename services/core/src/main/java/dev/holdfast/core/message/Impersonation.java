@@ -9,6 +9,6 @@ package dev.holdfast.core.message;
 public record Impersonation(String node, String reason) implements Message {
     @Override
     public String summary() {
-        return "not of " + node + ": " + reason;
+        return "only claims to be from node " + node + ": " + reason;
     }
 }

@@ -164,7 +164,7 @@ public sealed interface ReplicaReport extends Message {
         @Override
         public String summary() {
             return aside.isEmpty()
-                    ? guest + " on " + node + ": superseded volume held nothing of its own"
+                    ? guest + " on " + node + ": superseded volume had no unreplicated data"
                     : guest + " on " + node + ": divergent volume kept as " + aside + ", " + divergentBytes + " bytes";
         }
     }

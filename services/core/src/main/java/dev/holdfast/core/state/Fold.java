@@ -83,7 +83,7 @@ public final class Fold {
             case NodeEvent.SuspicionCleared cleared ->
                 outageCancelled(state, node).withNode(node.with(Liveness.LIVE));
             case NodeEvent.NodeFenced fenced ->
-                fencedGuests(outageBegins(state, node), node, fenced.summary()).withNode(node.with(Liveness.FENCED));
+                fencedGuests(outageBegins(state, node), node, fenced.storedText()).withNode(node.with(Liveness.FENCED));
             case NodeEvent.NodeDraining draining -> state.withNode(node.withDraining());
             case NodeEvent.MaintenanceBegun begun -> state.withNode(node.withMaintenance(true));
             case NodeEvent.MaintenanceEnded ended -> state.withNode(node.withMaintenance(false));

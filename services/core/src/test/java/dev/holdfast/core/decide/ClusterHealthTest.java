@@ -63,18 +63,18 @@ class ClusterHealthTest {
                 }, "All is well: 3 nodes are live, 0 guests answer, 1 is being started or moved."),
 
                 known("the log stands still", age(Duration.ofSeconds(4)),
-                        "NOT WELL: No heartbeat for 4 s: guests are ended if none comes within a lease (7 s)."),
+                        "NOT WELL: No heartbeat for 4 s: guests are killed if none arrives within a lease (7 s)."),
                 known("the log stands still for longer than a lease", age(Duration.ofSeconds(130)),
-                        "NOT WELL: No heartbeat for 2 m, longer than a lease (7 s): what was read is from before, and nothing "
-                                + "of it is known to run now."),
+                        "NOT WELL: No heartbeat for 2 m, longer than a lease (7 s): this data is old, and it is unknown "
+                                + "which guests run now."),
                 known("what was read is old, and a node was away then", age(Duration.ofHours(3)),
-                        "NOT WELL: No heartbeat for 3 h, longer than a lease (7 s): what was read is from before, and nothing "
-                                + "of it is known to run now."),
+                        "NOT WELL: No heartbeat for 3 h, longer than a lease (7 s): this data is old, and it is unknown "
+                                + "which guests run now."),
                 known("the clocks do not tell how old it is", age(null),
-                        "NOT WELL: No heartbeat arrives, and the clocks do not tell since when: what was read is from before, "
-                                + "and nothing of it is known to run now."),
+                        "NOT WELL: No heartbeat arrives, and the time of the last one is unknown: this data is old, "
+                                + "and it is unknown which guests run now."),
                 known("nobody decides", facts -> with(facts, Duration.ofSeconds(20), facts.copies(), Map.of(), List.of()),
-                        "NOT WELL: Nothing was decided for 20 s: no guest would be started elsewhere."),
+                        "NOT WELL: Nothing was decided for 20 s: no failover is possible."),
 
                 after("a node without guests is silent", cluster -> cluster.crashUntilSuspect("c"),
                         "NOT WELL: Node c is silent; until it is back no other voter may fail."),
@@ -109,7 +109,7 @@ class ClusterHealthTest {
                 }, "NOT WELL: Guest db waits: "),
 
                 after("the guest answers no more", cluster -> cluster.orders.answers("db", false),
-                        "NOT WELL: Guest db did not answer on a: it is ended there and started again."),
+                        "NOT WELL: Guest db did not answer on a and is being restarted."),
                 after("the guest crashed", cluster -> cluster.orders.crashes("db"), "NOT WELL: Guest db waits: failure 1"),
                 new Case("the guest cannot start", cluster -> cluster.orders.crashes("db"),
                         facts -> with(facts, NOW, Map.of(), BROKEN, List.of()),
@@ -180,7 +180,7 @@ class ClusterHealthTest {
 
         assertThat(ClusterHealth.of(facts).findings()).singleElement().satisfies(finding -> {
             assertThat(finding.fails()).isFalse();
-            assertThat(finding.says()).isEqualTo("Guest db is being stopped on a, and that takes long");
+            assertThat(finding.says()).isEqualTo("Guest db is being stopped on a, and this is taking too long");
         });
     }
 
@@ -237,9 +237,9 @@ class ClusterHealthTest {
         HealthFacts.Failure ran = new HealthFacts.Failure("a", "it ended by itself, exit code 1", true);
 
         assertThat(advice(with(facts, NOW, Map.of(), BROKEN, List.of())))
-                .isEqualTo("mend that, then 'guest clear db'");
+                .isEqualTo("fix the cause, then run 'guest clear db'");
         assertThat(advice(with(facts, NOW, Map.of(), Map.of("db", ran), List.of())))
-                .isEqualTo("mend that, then 'guest clear db'; what it printed is in logs/guest-db.log of node a");
+                .isEqualTo("fix the cause, then run 'guest clear db'; its output is in logs/guest-db.log of node a");
     }
 
     @Test

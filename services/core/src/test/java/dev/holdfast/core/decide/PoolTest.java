@@ -54,15 +54,15 @@ class PoolTest {
         poolIs("b", FAULTED);
         poolIs("b", WELL);
 
-        String leave = "; its guests leave where their policy and another node let them, and none comes";
+        String leave = "; it takes no new guests; its guests move away if policy allows and a node can take them";
         assertThat(cluster.events(NodeEvent.PoolChanged.class)).extracting(NodeEvent.PoolChanged::summary)
                 .containsExactly(
                         "b's pool tank is well: 12 % used; guests may run there",
                         "b's pool tank needs a look: degraded, disk2 is gone, 3 errors, 12 % used; guests may run there",
                         "b's pool tank is full: 96 % used" + leave,
-                        "b's pool tank cannot be read: no answer; its guests stay where they are, and none comes",
+                        "b's pool tank cannot be read: no answer; its guests stay, but it takes no new guests",
                         "b's pool tank is faulted: two disks gone" + leave,
-                        "b's pool tank is well: 12 % used; guests may come to it again");
+                        "b's pool tank is well: 12 % used; the node takes guests again");
         assertThat(cluster.decisions()).filteredOn(decision -> decision.event() instanceof NodeEvent.PoolChanged)
                 .extracting(decision -> decision.cause().rule()).containsOnly(Rule.POOL);
     }
@@ -128,7 +128,7 @@ class PoolTest {
         // A node that goes on naming none keeps its volumes in directories by now.
         cluster.beat("b");
         assertThat(cluster.node("b").poolStanding()).isNull();
-        assertThat(cluster.last(NodeEvent.PoolChanged.class).summary()).isEqualTo("b keeps no pool any more");
+        assertThat(cluster.last(NodeEvent.PoolChanged.class).summary()).isEqualTo("b no longer has a pool");
     }
 
     // ---- who may come
@@ -268,7 +268,7 @@ class PoolTest {
 
         assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
         assertThat(cluster.last(GuestEvent.GuestWaiting.class).summary()).isEqualTo(
-                "db waits: a's pool tank is full: 96 % used; the guest runs on there, as no other node can take it "
+                "db waits: a's pool tank is full: 96 % used; the guest stays there because no other node can take it "
                         + "(b's pool tank is full: 96 % used; c's pool tank cannot be read: no answer)");
 
         poolIs("a", used(98));
