@@ -100,7 +100,7 @@ class ReceiptsTest {
             assertThat(each.proven()).isGreaterThanOrEqualTo(proof.needed());
             assertThat(each.baseOffset()).isGreaterThan(proof.silentSince());
         });
-        assertThat(proof.says()).contains("prove", "needed 11000 ms");
+        assertThat(proof.says()).contains("(limit 11 s), confirmed by ");
     }
 
     @Test
