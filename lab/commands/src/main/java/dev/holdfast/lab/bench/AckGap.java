@@ -49,7 +49,7 @@ final class AckGap implements AutoCloseable {
         try {
             lead(access.admin());
         } catch (ExecutionException failed) {
-            throw Failure.failed("topic " + TOPIC + " cannot be made: " + failed.getCause().getMessage(), failed);
+            throw Failure.failed("topic " + TOPIC + " cannot be created: " + failed.getCause().getMessage(), failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted");

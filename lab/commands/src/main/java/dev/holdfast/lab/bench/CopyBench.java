@@ -264,7 +264,7 @@ final class CopyBench {
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return process.waitFor() == 0 ? null : said.strip();
         } catch (IOException e) {
-            return e.getMessage() + "; apt-get install --no-install-recommends sanoid brings it";
+            return e.getMessage() + "; install it with: apt-get install --no-install-recommends sanoid";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "interrupted";

@@ -95,7 +95,7 @@ final class FailoverCommand extends Verb {
                 + LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")) + ".jsonl");
         BenchFile file = BenchFile.open(path);
         Narrator narrator = new Narrator(screen());
-        narrator.say("Measurements go to " + path);
+        narrator.say("Writing measurements to " + path);
         List<Verdict> verdicts = new ArrayList<>();
         profiles.forEach(profile -> measure(profile, file, narrator, verdicts));
         new Summary(file.lines()).markdown().forEach(narrator::say);
@@ -107,7 +107,7 @@ final class FailoverCommand extends Verb {
         boolean idleMissing = idle && file.lines().stream()
                 .noneMatch(line -> line.isIdle() && profile.equals(line.text("profile")));
         if (steps.isEmpty() && !idleMissing) {
-            narrator.say("Profile " + profile + ": everything is measured already");
+            narrator.say("Profile " + profile + ": all runs are already measured");
             return;
         }
         DemoSettings settings =

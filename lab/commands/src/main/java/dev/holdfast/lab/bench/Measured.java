@@ -39,7 +39,7 @@ record Measured(Map<String, Object> values) {
         Map<String, Object> values = new LinkedHashMap<>();
         try (JsonParser json = FACTORY.createParser(line)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("no JSON object");
+                throw new IllegalArgumentException("not a JSON object");
             }
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String name = json.currentName();
@@ -48,7 +48,7 @@ record Measured(Map<String, Object> values) {
             }
             return new Measured(values);
         } catch (IOException malformed) {
-            throw new IllegalArgumentException(malformed.getMessage().lines().findFirst().orElse("no JSON"), malformed);
+            throw new IllegalArgumentException(malformed.getMessage().lines().findFirst().orElse("not JSON"), malformed);
         }
     }
 

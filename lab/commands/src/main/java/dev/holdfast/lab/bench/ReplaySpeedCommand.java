@@ -175,7 +175,7 @@ final class ReplaySpeedCommand extends Verb {
     private static long replay(Codecs codecs, Iterator<byte[]> values) {
         ReplayResult result = new Replay(codecs).run(values);
         if (!result.isSound()) {
-            throw Failure.failed("the journal is not sound, so this measures nothing: " + result.mismatches()
+            throw Failure.failed("cannot measure, because the journal does not replay cleanly: " + result.mismatches()
                     + " mismatches, " + result.faults());
         }
         return result.entries();

@@ -120,7 +120,7 @@ final class ReplicationCommand extends Verb {
             }
         } finally {
             Runtime.getRuntime().removeShutdownHook(undo);
-            pools.destroy().forEach(left -> screen().progress("could not be destroyed: pool " + left));
+            pools.destroy().forEach(left -> screen().progress("could not destroy pool " + left));
         }
     }
 
@@ -140,7 +140,7 @@ final class ReplicationCommand extends Verb {
         if (missing == null) {
             kinds.add(CopyBench.SYNCOID);
         } else {
-            screen().progress("without syncoid: " + missing);
+            screen().progress("skipping syncoid: " + missing);
         }
         return kinds;
     }
@@ -153,7 +153,7 @@ final class ReplicationCommand extends Verb {
         Map<String, List<Double>> took = new LinkedHashMap<>();
         order.forEach(kind -> took.put(kind, new ArrayList<>()));
         for (int run = 1; run <= runs; run++) {
-            screen().progress("whole copies, run " + run + " of " + runs + ": " + String.join(", ", order) + " ...");
+            screen().progress("full copies, run " + run + " of " + runs + ": " + String.join(", ", order) + " ...");
             for (String kind : order) {
                 took.get(kind).add(bench.copy(kind, snapshot));
             }

@@ -85,7 +85,7 @@ final class ScratchTopic implements AutoCloseable {
             producer.flush();
         }
         if (refused.get() != null) {
-            throw Failure.failed("the bench's topic was not filled: " + refused.get().getMessage(), refused.get());
+            throw Failure.failed("could not fill the benchmark topic: " + refused.get().getMessage(), refused.get());
         }
     }
 
@@ -116,7 +116,7 @@ final class ScratchTopic implements AutoCloseable {
         try {
             question.ask();
         } catch (ExecutionException e) {
-            throw Failure.failed("the bench's topic: " + e.getCause().getMessage(), e);
+            throw Failure.failed("the benchmark topic: " + e.getCause().getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted", e);

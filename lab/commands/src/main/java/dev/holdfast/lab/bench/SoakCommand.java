@@ -78,9 +78,9 @@ final class SoakCommand extends Verb {
         }
         BenchFile results = BenchFile.open(file);
         Narrator narrator = new Narrator(screen());
-        narrator.say("Measurements go to " + file);
+        narrator.say("Writing measurements to " + file);
         if (!HangingDisk.isPossible()) {
-            narrator.say("No disk will hang: only root can mount one");
+            narrator.say("Skipping disk hangs: mounting a disk needs root");
         }
         DemoSettings settings = new DemoSettings(Pull.parse("owner"), How.KILL, profile, INTERVAL,
                 DemoSettings.storageNamed("directory"), false, Optional.empty(), DemoGuest.installed("builtin"));

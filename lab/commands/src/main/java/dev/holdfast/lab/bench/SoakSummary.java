@@ -38,7 +38,7 @@ final class SoakSummary {
             out.add("");
         });
         if (out.isEmpty()) {
-            out.add("Nothing is measured yet.");
+            out.add("No measurements yet.");
         }
         return out;
     }

@@ -35,7 +35,7 @@ final class Summary {
         }
         idle(out);
         if (out.isEmpty()) {
-            out.add("Nothing is measured yet.");
+            out.add("No measurements yet.");
         }
         return out;
     }

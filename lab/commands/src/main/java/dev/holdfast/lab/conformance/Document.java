@@ -28,7 +28,7 @@ record Document(String where, Map<String, Object> values) {
         } catch (IOException unreadable) {
             throw Failure.badInput(file + " cannot be read: " + unreadable.getMessage());
         } catch (YamlEngineException malformed) {
-            throw Failure.badInput(file + " is no JSON: "
+            throw Failure.badInput(file + " is not valid JSON: "
                     + malformed.getMessage().lines().findFirst().orElse("malformed"));
         }
     }

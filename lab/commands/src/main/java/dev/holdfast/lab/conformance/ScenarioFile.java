@@ -84,16 +84,16 @@ final class ScenarioFile {
     private List<String> foreign() {
         List<String> foreign = new ArrayList<>();
         if (document.has("initial_manager")) {
-            foreign.add("it begins in a state that no log has led to");
+            foreign.add("it starts from a preset manager state, which Holdfast cannot load");
         }
         if (document.list("rules").stream().anyMatch(rule -> !rule.text("type").equals("node-affinity"))) {
-            foreign.add("there are no rules about guests that belong together or apart");
+            foreign.add("Holdfast has no affinity rules between guests");
         }
         if (document.section("datacenter").has("crs") || document.has("static_stats") || document.has("dynamic_stats")) {
-            foreign.add("guests are not placed by figures of their load");
+            foreign.add("Holdfast does not place guests by load statistics");
         }
         if (!document.list("legacy_groups").isEmpty()) {
-            foreign.add("there are no groups of nodes");
+            foreign.add("Holdfast has no node groups");
         }
         return foreign;
     }

@@ -98,27 +98,27 @@ public final class DemoCluster implements AutoCloseable {
             Operator.Answer answer = operator("the demo's guest")
                     .declare(guest.spec(address, evidence(), settings.interval()));
             if (!answer.accepted()) {
-                throw Failure.failed("the guest is refused: " + answer.text());
+                throw Failure.failed("the cluster refused the guest: " + answer.text());
             }
         } catch (InvalidGuestSpec wrong) {
             throw Failure.badInput(wrong.getMessage());
         }
         if (!Waiting.until(() -> guestOn().size() == 1, ANSWERS_WITHIN, BETWEEN_LOOKS)) {
             throw Failure.failed(guest.name() + " does not answer after " + ANSWERS_WITHIN.toSeconds()
-                    + " s; the logs in " + cluster.folder().root() + " say why");
+                    + " s. See the logs in " + cluster.folder().root());
         }
         narrator.say("  " + guest.name() + " answers on " + owner() + " at " + address + ":" + guest.port());
         awaitReplicas(added);
-        narrator.say("  first copies are on " + String.join(" and ", others(owner())));
+        narrator.say("  first replicas are on " + String.join(" and ", others(owner())));
         awaitWhole();
     }
 
     /** Waits until every node but the owner holds a snapshot taken after that moment. */
     void awaitReplicas(Moment since) {
         if (!Waiting.until(() -> replicatedSince(since), REPLICATED_WITHIN, BETWEEN_LOOKS)) {
-            throw Failure.failed("no snapshot of " + guest.name() + " has reached all nodes for "
-                    + REPLICATED_WITHIN.toSeconds() + " s; './holdfast events' of " + cluster.folder().root()
-                    + " says why");
+            throw Failure.failed("no snapshot of " + guest.name() + " reached all nodes within "
+                    + REPLICATED_WITHIN.toSeconds() + " s. See './holdfast events --data " + cluster.folder().root()
+                    + "'");
         }
     }
 
@@ -152,7 +152,7 @@ public final class DemoCluster implements AutoCloseable {
         new BringUp(cluster, line -> { }).await(List.of(node), UP_WITHIN);
         awaitReplicas(begun);
         awaitWhole();
-        narrator.say("  %s is back, %.1f s after it was switched on: all copies are complete again".formatted(
+        narrator.say("  %s is back, %.1f s after it was switched on: all replicas are complete again".formatted(
                 node, (System.nanoTime() - begun.nanoTime()) / 1e9));
     }
 
@@ -160,7 +160,7 @@ public final class DemoCluster implements AutoCloseable {
     private void awaitWhole() {
         String[] missing = {""};
         if (!Waiting.until(() -> (missing[0] = notWhole()).isEmpty(), WHOLE_WITHIN, BETWEEN_LOOKS)) {
-            throw Failure.failed("the cluster is not whole after " + WHOLE_WITHIN.toSeconds() + " s: " + missing[0]);
+            throw Failure.failed("the cluster has not fully recovered after " + WHOLE_WITHIN.toSeconds() + " s: " + missing[0]);
         }
     }
 
@@ -176,7 +176,7 @@ public final class DemoCluster implements AutoCloseable {
         }
         return cluster.config().nodes().stream()
                 .filter(node -> quorum.status(node).filter(QuorumTask.Status::caughtUp).isEmpty())
-                .map(node -> "the decision maker's standby on " + node)
+                .map(node -> "waiting for the standby quorum service on " + node)
                 .findFirst()
                 .orElse("");
     }
@@ -205,7 +205,7 @@ public final class DemoCluster implements AutoCloseable {
      */
     String owner() {
         return guestOn().stream().findFirst()
-                .orElseThrow(() -> Failure.failed(guest.name() + " does not answer at present"));
+                .orElseThrow(() -> Failure.failed(guest.name() + " does not answer"));
     }
 
     private Optional<GuestState> state() {
@@ -225,7 +225,7 @@ public final class DemoCluster implements AutoCloseable {
         Operator.Answer answer =
                 operator("to be with the other roles").ask(new OperatorCommand.Switchover(guest.name(), to));
         if (!answer.accepted()) {
-            throw Failure.failed("the switchover is refused: " + answer.text());
+            throw Failure.failed("the cluster refused the switchover: " + answer.text());
         }
     }
 

@@ -158,7 +158,7 @@ public final class DemoCommand extends Verb implements TopCommand {
         if (html != null) {
             rehearsal.receipt().ifPresent(receipt -> {
                 ReceiptFiles.page(html, receipt, cluster.local().config().name());
-                cluster.narrator().say("  the receipt as a page is in " + html);
+                cluster.narrator().say("  the receipt is saved as " + html);
             });
         }
     }
@@ -183,7 +183,7 @@ public final class DemoCommand extends Verb implements TopCommand {
         require(runs >= 1 && runs <= 1_000, "--runs " + runs + ": must be 1 to 1000");
         require(interval.compareTo(LEAST_INTERVAL) >= 0 && interval.compareTo(MOST_INTERVAL) <= 0,
                 "--interval: must be 1s to 24h");
-        require(limit == null || limit.isPositive(), "--limit: must be more than nothing, for example 30s");
+        require(limit == null || limit.isPositive(), "--limit: must be greater than 0, for example 30s");
         Pull whom = Pull.parse(pull);
         require(whom.kind() != Pull.Kind.NAMED || List.of("a", "b", "c").contains(whom.node()),
                 "--pull '" + pull + "': must be owner, worst, or one of the nodes a, b and c");

@@ -31,8 +31,8 @@ record Findings(
         add(faults, evidenceFaults > 0, "the guest's evidence is missing or unreadable");
         add(faults, rowsWrong > 0, rowsWrong + " rows are wrong, or were lost after the recovery");
         add(faults, promiseBrokenByMs != null && promiseBrokenByMs > 0,
-                "a row that is lost was acknowledged " + promiseBrokenByMs + " ms before the snapshot");
-        add(faults, falseFencings > 0, falseFencings + " fenced without cause");
+                "a lost row was acknowledged " + promiseBrokenByMs + " ms before the snapshot");
+        add(faults, falseFencings > 0, falseFencings + " healthy nodes were fenced");
         add(faults, replayFaults > 0, "replay finds " + replayFaults + " mismatches or faults");
         times(faults);
         return faults;
@@ -44,8 +44,8 @@ record Findings(
         add(faults, reached == null, "not " + what + " within " + limitMs + " ms");
         add(faults, reached != null && reached > limitMs, what + " after " + reached + " ms, limit " + limitMs + " ms");
         add(faults, !guestHit && outageMs != null,
-                "the guest ran elsewhere and was without an answer for " + outageMs + " ms");
-        add(faults, !guestHit && rowsLost > 0, rowsLost + " rows lost although the guest ran elsewhere");
+                "the guest ran on another node, but did not answer for " + outageMs + " ms");
+        add(faults, !guestHit && rowsLost > 0, rowsLost + " rows lost although the guest ran on another node");
     }
 
     private static void add(List<String> faults, boolean holds, String fault) {

@@ -37,7 +37,7 @@ public final class HangingDisk implements AutoCloseable {
             Files.move(folder, before);
             Files.createDirectory(folder);
         } catch (IOException failed) {
-            throw Failure.failed("no disk can be put below " + folder + ": " + failed.getMessage(), failed);
+            throw Failure.failed("cannot mount a disk at " + folder + ": " + failed.getMessage(), failed);
         }
         run("mount", "-o", "loop", image.toString(), folder.toString());
         run("rmdir", folder.resolve("lost+found").toString());

@@ -68,7 +68,7 @@ final class MachineGuest implements DemoGuest {
                 MachineImage.run("cp", "--sparse=always", image.toString(), volume.open().resolve(DISK).toString());
                 volume.complete();
             } catch (IOException failed) {
-                throw Failure.failed("the machine's disk cannot be brought to node " + node + ": " + failed.getMessage(), failed);
+                throw Failure.failed("cannot copy the virtual machine's disk to node " + node + ": " + failed.getMessage(), failed);
             }
         }
     }

@@ -22,7 +22,7 @@ final class MachineImage {
     static Optional<String> missing() {
         return Files.isExecutable(RECIPE)
                 ? Optional.empty()
-                : Optional.of("the demo's machine is made from Holdfast's sources, which are not here: " + RECIPE);
+                : Optional.of("building the demo's virtual machine needs Holdfast's sources. Not found: " + RECIPE);
     }
 
     /** Makes it, once; needs the packages of Debian then. */
@@ -33,7 +33,7 @@ final class MachineImage {
             List<String> said = run(command.toArray(String[]::new)).lines().toList();
             return Path.of(said.getLast());
         } catch (IOException failed) {
-            throw Failure.failed("the demo's machine cannot be made: " + failed.getMessage(), failed);
+            throw Failure.failed("cannot build the demo's virtual machine: " + failed.getMessage(), failed);
         }
     }
 

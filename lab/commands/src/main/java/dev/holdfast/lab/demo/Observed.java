@@ -65,7 +65,7 @@ record Observed(
         }
         narrator.say("  rows acknowledged, lost      " + result.rowsAcknowledged() + ", " + result.rowsLost()
                 + (guestHit && result.rowsLost() != null && result.rowsLost() > 0 && result.verdict() == Verdict.PASS
-                        ? ", all of them within the window" : ""));
+                        ? ", all within the data-loss window" : ""));
         narrator.say("  guests running twice         " + result.doubleRuns() + " by the evidence of "
                 + evidence.runs() + " guest processes");
         narrator.say("  fenced without cause         " + result.falseFencings());

@@ -25,7 +25,7 @@ final class PostgresBranch {
 
     /** Numbers of the intact rows of a run. */
     static BitSet rows(Path aside, String run) throws IOException {
-        PostgresPrograms programs = PostgresPrograms.find().orElseThrow(() -> new IOException("PostgreSQL is gone"));
+        PostgresPrograms programs = PostgresPrograms.find().orElseThrow(() -> new IOException("PostgreSQL is no longer installed"));
         Path folder = Files.createTempDirectory("holdfast-branch-");
         try {
             copy(aside.resolve("data"), folder);
@@ -63,7 +63,7 @@ final class PostgresBranch {
     }
 
     private static BitSet read(String url, String run, Process server) throws SQLException {
-        SQLException[] last = {new SQLException("it ends at once")};
+        SQLException[] last = {new SQLException("the server exited immediately")};
         Connection[] open = new Connection[1];
         Waiting.until(() -> {
             try {

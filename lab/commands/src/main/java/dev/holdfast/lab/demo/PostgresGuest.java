@@ -128,7 +128,7 @@ final class PostgresGuest implements DemoGuest {
             Files.setPosixFilePermissions(evidence.getParent(), above);
             return Files.setPosixFilePermissions(evidence, PosixFilePermissions.fromString("rwxrwxrwx"));
         } catch (IOException failed) {
-            throw Failure.failed("no folder for the guest's evidence can be made: " + failed.getMessage(), failed);
+            throw Failure.failed("cannot create the folder for the guest's evidence: " + failed.getMessage(), failed);
         }
     }
 }

@@ -91,10 +91,10 @@ public final class Rehearsal {
             if (!Waiting.until(load::answering, LOAD_WITHIN)) {
                 throw Failure.failed("the guest does not answer the load client");
             }
-            narrator.say("  load is on: 4 connections insert and read");
+            narrator.say("  load started: 4 connections insert and read rows");
             WorstCase.Arranged target = choose(settings.pull());
             if (!target.missing().isEmpty()) {
-                narrator.say("  nothing was pulled; verdict INVALID: " + target.missing());
+                narrator.say("  no node was powered off; verdict INVALID: " + target.missing());
                 return RunResult.invalid(number, target.victim(), settings, settings.limitInForce(),
                         target.roles() == null || target.victim() == null ? List.of() : target.roles().heldBy(target.victim()), target.missing());
             }
@@ -185,7 +185,7 @@ public final class Rehearsal {
                 case NAMED -> new WorstCase.Arranged(pull.node(), roles, "");
             };
         } catch (ExecutionException noAnswer) {
-            throw Failure.noAnswer("the brokers do not say who leads what: " + noAnswer.getCause().getMessage());
+            throw Failure.noAnswer("cannot read the partition leaders from the brokers: " + noAnswer.getCause().getMessage());
         }
     }
 
@@ -207,8 +207,8 @@ public final class Rehearsal {
 
     private void kill(How how, Story story, List<Role> roles) {
         narrator.say("");
-        narrator.say("Pulling the plug of " + victim + (how == How.SILENCE ? ", its links fall silent first" : "")
-                + ". It is " + (roles.isEmpty() ? "a bystander" : words(roles)));
+        narrator.say("Powering off " + victim + (how == How.SILENCE ? " after silencing its links" : "")
+                + ". Its roles: " + (roles.isEmpty() ? "none" : words(roles)));
         try {
             if (how == How.SILENCE) {
                 cluster.local().links().silence(victim);

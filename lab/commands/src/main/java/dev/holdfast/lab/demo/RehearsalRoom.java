@@ -48,7 +48,7 @@ public final class RehearsalRoom {
         try {
             return new RehearsalRoom(Files.createTempDirectory("holdfast-demo-"), true, settings, narrator);
         } catch (IOException failed) {
-            throw Failure.failed("no temporary folder can be made: " + failed.getMessage() + "; name one with --data", failed);
+            throw Failure.failed("cannot create a temporary folder: " + failed.getMessage() + ". Give a folder with --data", failed);
         }
     }
 
@@ -83,7 +83,7 @@ public final class RehearsalRoom {
             }
         } catch (RuntimeException failed) {
             // Whatever was under way when the process was told to end says so in its own way.
-            throw ending ? Failure.failed("interrupted: no process is left behind", failed) : failed;
+            throw ending ? Failure.failed("interrupted; all processes are stopped", failed) : failed;
         } finally {
             try {
                 end(clean);
@@ -160,7 +160,7 @@ public final class RehearsalRoom {
     private void destroyPools() {
         List<String> left = pools.map(ZfsPools::destroy).orElse(List.of());
         if (!left.isEmpty()) {
-            narrator.say("These pools are still there; 'zpool destroy -f POOL' removes one: " + String.join(", ", left));
+            narrator.say("These pools still exist. Remove each with 'zpool destroy -f POOL': " + String.join(", ", left));
         }
     }
 }

@@ -24,8 +24,8 @@ record Return(String branch, long branchBytes, int lostRowsKept, long backBytes,
 
     void print(Narrator narrator, String node, int rowsLost) {
         narrator.say("  kept on %-20s ".formatted(node) + (branch.isEmpty()
-                ? "nothing: all it held had been replicated"
-                : "'" + branch + "', " + branchBytes + " bytes that never left it, with " + lostRowsKept + " of the "
+                ? "nothing: all its data was already replicated"
+                : "'" + branch + "', " + branchBytes + " bytes not replicated, with " + lostRowsKept + " of the "
                         + rowsLost + " rows lost"));
         narrator.say("  brought up to date by        " + (increment ? "an increment of " : "a full copy of ") + backBytes
                 + " bytes");

@@ -84,7 +84,7 @@ public final class Soak implements AutoCloseable {
         while (System.nanoTime() - end < 0) {
             Trouble trouble = Trouble.values()[number++ % Trouble.values().length];
             cluster.tell("");
-            cluster.tell("Trouble " + number + ": " + trouble.word());
+            cluster.tell("Fault " + number + ": " + trouble.word());
             switch (trouble) {
                 case KILL -> told.accept(pull(trouble, "owner", How.KILL));
                 case SILENCE -> told.accept(pull(trouble, "worst", How.SILENCE));
@@ -144,10 +144,10 @@ public final class Soak implements AutoCloseable {
         long lapses = lapses(before);
         String fault = doubleRuns > 0 ? "a guest ran twice"
                 : falseFencings > 0 ? "a healthy node was fenced"
-                : trouble == Trouble.STALL && lapses > 0 ? "a node lost its lease by a short stall"
+                : trouble == Trouble.STALL && lapses > 0 ? "a short stall made a node lose its lease"
                 : rows.rowsCorrupt() > 0 ? "rows are corrupt"
                 : rows.rowsLost() > 0 && fenced.isEmpty() ? "rows were lost without a failover"
-                : silentMs != null && silentMs > settings.limitInForce().toMillis() ? "clients waited longer than for a failover"
+                : silentMs != null && silentMs > settings.limitInForce().toMillis() ? "clients waited longer than the failover limit"
                 : null;
         return new Step(number, trouble, node, silentMs, rows.rowsLost(), lapses, falseFencings, doubleRuns, fault);
     }

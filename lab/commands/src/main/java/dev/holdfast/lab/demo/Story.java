@@ -48,7 +48,7 @@ final class Story implements LoadListener {
     @Override
     public synchronized void lost(long lastAnswerAt) {
         if (pulledAt != null) {
-            narrator.at(pulledAt.millisTo(System.nanoTime()), CLIENT, "no answer any more, the last one came at %+d ms"
+            narrator.at(pulledAt.millisTo(System.nanoTime()), CLIENT, "no answer; the last one came at %+d ms"
                     .formatted(pulledAt.millisTo(lastAnswerAt)));
         }
     }

@@ -36,7 +36,7 @@ final class WorstCase {
      * @return the roles as read last, and the node they were to be on
      */
     Arranged arrange() {
-        Arranged arranged = new Arranged(null, null, "nothing could be read");
+        Arranged arranged = new Arranged(null, null, "could not read the cluster's state");
         do {
             try {
                 Roles roles = cluster.roles().read();
@@ -82,7 +82,7 @@ final class WorstCase {
     private void moveGuest(String victim) {
         cluster.switchover(victim);
         if (!until(() -> cluster.guestOn().contains(victim))) {
-            throw Failure.failed("the guest does not arrive on " + victim);
+            throw Failure.failed("the guest did not move to " + victim);
         }
     }
 
@@ -97,7 +97,7 @@ final class WorstCase {
                 cluster.quorum().pause(other);
             }
             if (!until(() -> isActive(victim))) {
-                throw Failure.failed("the quorum task does not land on " + victim);
+                throw Failure.failed("the quorum task did not move to " + victim);
             }
         } finally {
             for (String other : paused) {
@@ -105,7 +105,7 @@ final class WorstCase {
             }
         }
         if (!until(() -> cluster.others(victim).stream().allMatch(this::isCaughtUp))) {
-            throw Failure.failed("the standbys do not catch up");
+            throw Failure.failed("the standbys did not catch up");
         }
     }
 

@@ -64,7 +64,7 @@ public final class ZfsPools {
             zfs.run(List.of("zpool", "list", "-H", "-o", "name"));
         } catch (IOException missing) {
             throw Failure.badInput("ZFS does not answer on this machine: " + missing.getMessage()
-                    + "; as root, 'infra/ci/prepare' installs it and starts it");
+                    + ". Run 'infra/ci/prepare' as root to install and start it");
         }
         try {
             Files.createDirectories(folder);
@@ -73,7 +73,7 @@ public final class ZfsPools {
             }
         } catch (IOException failed) {
             destroy();
-            throw Failure.failed("no pool can be made: " + failed.getMessage(), failed);
+            throw Failure.failed("cannot create a pool: " + failed.getMessage(), failed);
         }
     }
 

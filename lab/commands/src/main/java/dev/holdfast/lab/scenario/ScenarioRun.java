@@ -92,9 +92,9 @@ final class ScenarioRun extends Verb {
         return switch (outcome) {
             case "failed" -> name + " FAILS: " + performance.problem();
             case "differs" -> name + " DIFFERS in " + Comparison.of(performance).differences()
-                    + " lines; if the new ones are right, --update writes them into the file";
-            case "updated" -> name + " is updated; look at the difference before you keep it";
-            case "told" -> name + " expects nothing; --update writes what happened into the file";
+                    + " lines. If the new lines are right, run again with --update to save them";
+            case "updated" -> name + " was updated. Review the changes before you keep them";
+            case "told" -> name + " has no expected events. Run again with --update to save the actual ones";
             default -> name + " is as expected";
         };
     }

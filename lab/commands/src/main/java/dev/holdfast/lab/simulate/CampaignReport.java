@@ -57,7 +57,7 @@ final class CampaignReport implements Campaign.Listener {
                 .filter(id -> !outcome.coverage().faults().containsKey(id))
                 .toList();
         if (!never.isEmpty()) {
-            screen.line("never struck: " + String.join(", ", never));
+            screen.line("never injected: " + String.join(", ", never));
         }
     }
 
@@ -97,8 +97,8 @@ final class CampaignReport implements Campaign.Listener {
         finding.timeline().forEach(screen::line);
         screen.line("");
         screen.line("seed " + finding.seed() + ": " + finding.invariant() + " does not hold: " + finding.what());
-        screen.line("needs " + finding.faultIds() + " of " + finding.planned() + " faults; again with:"
-                + " ./holdfast simulate --seeds 1 --from " + finding.seed() + " --nodes " + plan.nodes()
+        screen.line("needs " + finding.faultIds() + " of " + finding.planned()
+                + " faults. Repeat with: ./holdfast simulate --seeds 1 --from " + finding.seed() + " --nodes " + plan.nodes()
                 + " --faults " + faultSet);
         screen.line("");
     }

@@ -29,6 +29,6 @@ class SoakSummaryTest {
 
     @Test
     void aFileWithoutSoaksSaysSo() {
-        assertThat(new SoakSummary(List.of()).markdown()).containsExactly("Nothing is measured yet.");
+        assertThat(new SoakSummary(List.of()).markdown()).containsExactly("No measurements yet.");
     }
 }

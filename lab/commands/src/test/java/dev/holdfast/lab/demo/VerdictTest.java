@@ -31,7 +31,7 @@ class VerdictTest {
     @Test
     void aLostRowOlderThanTheSnapshotBreaksThePromise() {
         Findings broken = new Findings(true, LIMIT, 17_200L, 18_900L, 18_950L, 1, 40L, 0, 0, 0, 0, 0);
-        assertThat(broken.faults()).containsExactly("a row that is lost was acknowledged 40 ms before the snapshot");
+        assertThat(broken.faults()).containsExactly("a lost row was acknowledged 40 ms before the snapshot");
     }
 
     @Test

@@ -35,7 +35,7 @@ class ScenarioCommandTest {
     void aStoryOfOnesOwnIsToldAndWrittenDownAndThenHolds() throws IOException {
         Path file = story(STORY);
         assertThat(run("run", file.toString())).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("refused: db is not in error", "expects nothing; --update writes");
+        assertThat(out.toString()).contains("refused: db is not in error", "has no expected events. Run again with --update");
 
         assertThat(run("run", file.toString(), "--update")).isEqualTo(ExitCode.OK);
         assertThat(Files.readString(file)).contains("      +0.1 s  refused: db is not in error\nat 2 s  end");

@@ -21,10 +21,10 @@ final class AccessChecks {
             String limit = report.renews() ? "renewed by the node" : "30 d";
             checks.add(AccessReports.certificate(node, report, now)
                     .map(found -> check("certificate", found, limit))
-                    .orElse(Check.ok("certificate", node, "until " + report.end(), limit)));
+                    .orElse(Check.ok("certificate", node, "valid until " + report.end(), limit)));
             if (report.version() < newest) {
-                checks.add(Check.note("access-list", node, "it has version " + report.version() + " of " + newest,
-                        "if it stays behind, its log says why"));
+                checks.add(Check.note("access-list", node, "has access list version " + report.version() + ", the newest is " + newest,
+                        "if it does not catch up, see its logs/node.log"));
             }
         });
         AccessReports.authority(reports.values(), now).ifPresent(found -> checks.add(check("authority", found, "365 d")));
@@ -33,8 +33,8 @@ final class AccessChecks {
                     "'./holdfast security authority retire'"));
         }
         if (!reports.values().stream().allMatch(AccessReport::encryptedCopies)) {
-            checks.add(Check.note("copies-tls", Check.CLUSTER, "port " + Ports.REPLICATION + " takes copies without a certificate",
-                    "'./holdfast security enable', when all nodes run this release"));
+            checks.add(Check.note("copies-tls", Check.CLUSTER, "port " + Ports.REPLICATION + " accepts replication without a certificate",
+                    "run './holdfast security enable' when all nodes run this release"));
         }
         return checks;
     }

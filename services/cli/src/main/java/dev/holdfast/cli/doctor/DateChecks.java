@@ -52,8 +52,8 @@ final class DateChecks {
         shown.forEach((node, date) -> {
             Duration apart = Duration.between(most, date);
             Verdict verdict = apart.abs().compareTo(APART) > 0 ? Verdict.FAIL : Verdict.OK;
-            checks.add(Check.of(verdict, "date", node, verdict == Verdict.OK ? "as the others" : told(date, apart),
-                    "within " + Span.of(APART), "set its clock, and have it kept right: 'timedatectl set-ntp true' there"));
+            checks.add(Check.of(verdict, "date", node, verdict == Verdict.OK ? "same as the other nodes" : told(date, apart),
+                    "within " + Span.of(APART), "set the clock on that machine and turn on time sync: 'timedatectl set-ntp true'"));
         });
         return checks;
     }

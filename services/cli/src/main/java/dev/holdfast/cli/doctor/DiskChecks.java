@@ -30,7 +30,7 @@ final class DiskChecks {
 
     private static final int ANSWERS_WITHIN_SECONDS = 2;
     private static final String SEE_TO_DISK =
-            "see 'dmesg' and the disk's own errors (smartctl -a); replace it, or the machine ('node replace')";
+            "check 'dmesg' and 'smartctl -a'. Replace the disk, or replace the machine with 'node replace'";
 
     private DiskChecks() {}
 
@@ -81,7 +81,7 @@ final class DiskChecks {
         try {
             return judged(node, measure(folder), beat);
         } catch (IOException failed) {
-            return Check.fail("fsync", node, "cannot be measured: " + failed, "writable", "see to " + folder);
+            return Check.fail("fsync", node, "cannot be measured: " + failed, "writable", "check the folder " + folder);
         }
     }
 
@@ -112,8 +112,8 @@ final class DiskChecks {
         return Check.of(verdict, "fsync", node,
                 "median " + millis(median) + ", longest " + millis(longest) + " of " + sorted.size(),
                 "median " + DurationText.of(beat.dividedBy(10)) + ", longest " + DurationText.of(beat)
-                        + ": a tenth of a beat, and a beat",
-                "use a faster disk for " + node + ", take load from it, or 'settings set --profile careful'");
+                        + " (10 % and 100 % of the heartbeat interval)",
+                "use a faster disk for " + node + ", reduce the load on the disk, or run 'settings set --profile careful'");
     }
 
     private static Check room(String node, NodeFolder folder, Path part, String what) {
@@ -125,7 +125,7 @@ final class DiskChecks {
             FileStore store = Files.getFileStore(folder);
             return judged(name, node, what, store.getUsableSpace(), store.getTotalSpace());
         } catch (IOException failed) {
-            return Check.fail(name, node, what + ": unknown: " + failed, "there", "see to " + folder);
+            return Check.fail(name, node, what + ": cannot read the free space: " + failed, "there", "check the folder " + folder);
         }
     }
 
@@ -136,8 +136,8 @@ final class DiskChecks {
         return Check.of(verdict, name, node,
                 what + ": " + Size.of(free) + " free of " + Size.of(total)
                         + String.format(Locale.ROOT, " (%.0f %%)", share * 100),
-                "10 % and " + Size.of(FEW_BYTES) + "; below 3 % or " + Size.of(TOO_FEW_BYTES) + " it fails",
-                "make room: a broker with a full disk stops, and its node with it");
+                "10 % and " + Size.of(FEW_BYTES) + " free; the check fails below 3 % or " + Size.of(TOO_FEW_BYTES) + " free",
+                "free up disk space. A full disk stops the broker and its node");
     }
 
     private static boolean sameStore(Path one, Path other) {

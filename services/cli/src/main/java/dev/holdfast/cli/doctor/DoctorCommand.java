@@ -49,8 +49,8 @@ public final class DoctorCommand extends Verb implements TopCommand {
             screen().list(LISTING, checks);
         }
         Verdict worst = checks.stream().map(Check::verdict).reduce(Verdict.OK, Verdict::worse);
-        screen().progress(count(checks, Verdict.FAIL) + " failed, " + count(checks, Verdict.WARN) + " warned, "
-                + count(checks, Verdict.OK) + " well");
+        screen().progress(count(checks, Verdict.FAIL) + " failed, " + count(checks, Verdict.WARN) + " warnings, "
+                + count(checks, Verdict.OK) + " passed");
         return worst.exitCode();
     }
 

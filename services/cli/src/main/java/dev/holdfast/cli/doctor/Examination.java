@@ -76,7 +76,8 @@ final class Examination {
         }
         if (!Majority.reached((int) brokers, config.voters().size())) {
             checks.add(Check.fail("log", Check.CLUSTER, brokers + " of " + config.voters().size() + " brokers answer",
-                    "at least " + Majority.of(config.voters().size()), "bring nodes back: nothing is decided"));
+                    "at least " + Majority.of(config.voters().size()),
+                            "start the missing nodes. The cluster makes no decisions without a quorum"));
             disks(checks, Timing.named(config.profile()).beat());
             return checks;
         }
@@ -87,7 +88,7 @@ final class Examination {
             checks.add(read.decisions(deciders(reached)));
             checks.addAll(read.checks());
         } catch (TimeoutException tooLong) {
-            checks.add(noAnswer("nothing within " + LOG_WITHIN.toSeconds() + " s"));
+            checks.add(noAnswer("no answer within " + LOG_WITHIN.toSeconds() + " s"));
         } catch (ExecutionException failed) {
             checks.add(noAnswer(Reason.of(failed.getCause())));
         } catch (InterruptedException ending) {
@@ -109,7 +110,7 @@ final class Examination {
     }
 
     private static Check noAnswer(String what) {
-        return Check.fail("log", Check.CLUSTER, what, "it answers", "'status' and the nodes' logs say more");
+        return Check.fail("log", Check.CLUSTER, what, "the log answers", "run './holdfast status' and read the nodes' logs");
     }
 
     /** All nodes at once: one that is cut off keeps its askers waiting. */
@@ -126,8 +127,8 @@ final class Examination {
                 reached.add(tasks.get(i).get());
             } catch (ExecutionException failed) {
                 reached.add(new ReachChecks.Reached(node, false, Optional.empty(), Optional.empty(), List.of(Check.fail(
-                        "ports", node, "cannot be asked: " + Reason.of(failed.getCause()), "they answer",
-                        "see to the network and the name of the node"))));
+                        "ports", node, "cannot check the ports: " + Reason.of(failed.getCause()), "all ports answer",
+                        "check the network and the node's host name"))));
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
                 throw Failure.failed("interrupted");
@@ -155,7 +156,7 @@ final class Examination {
             NodeFolder here = folder.node(node);
             if (config.reach() instanceof Net) {
                 FolderTrouble.of(here).ifPresent(why -> checks.add(Check.fail(
-                        "disk", node, why, "readable", "see to the disk under " + here.root())));
+                        "disk", node, why, "readable", "check the disk that holds " + here.root())));
             }
             if (Files.isDirectory(here.kafka()) && Files.isDirectory(here.volumes())) {
                 checks.addAll(DiskChecks.of(node, here, beat));
@@ -172,16 +173,16 @@ final class Examination {
     /** The first certificate of a node that ends. */
     static Check certificate(String node, String service, Instant end, Instant now) {
         Verdict verdict = end.isBefore(now) ? Verdict.FAIL : end.isBefore(now.plus(RENEW_BEFORE)) ? Verdict.WARN : Verdict.OK;
-        return Check.of(verdict, "certificate", node, service + " until " + end, "30 d",
-                "'./holdfast security renew " + node + "': nothing is restarted");
+        return Check.of(verdict, "certificate", node, service + " valid until " + end, "30 d",
+                "run './holdfast security renew " + node + "'. It needs no restart");
     }
 
     /** The first release made the folder as the umask said. */
     private static Optional<Check> openFolder(String node, Path folder) {
         try {
             return Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_READ)
-                    ? Optional.of(Check.note("folder", node, "its mode lets every user read " + folder,
-                            "stop the node, 'chmod 700 " + folder + "', start it"))
+                    ? Optional.of(Check.note("folder", node, "every user can read " + folder,
+                            "stop the node, run 'chmod 700 " + folder + "', then start the node"))
                     : Optional.empty();
         } catch (IOException saidByTheDiskChecks) {
             return Optional.empty();
@@ -190,14 +191,14 @@ final class Examination {
 
     private static Check links(boolean run) {
         return Check.of(run ? Verdict.OK : Verdict.FAIL, "links", Check.CLUSTER,
-                "what carries everything between the nodes " + (run ? "runs" : "does not run"), "it runs",
-                "'./holdfast up' starts it");
+                "the relay process between the nodes " + (run ? "runs" : "does not run"), "running",
+                "start it with './holdfast up'");
     }
 
     static Check jdk(int feature) {
         return Check.of(feature == JDK ? Verdict.OK : Verdict.WARN, "jdk", Check.CLUSTER,
-                "this host's command line and nodes run on " + feature, String.valueOf(JDK),
-                "use JDK " + JDK + ", with which it is tested");
+                "the command line and the nodes on this machine use JDK " + feature, String.valueOf(JDK),
+                "use JDK " + JDK + ", the version that Holdfast is tested with");
     }
 
     /** The worst first, otherwise as they were found. */

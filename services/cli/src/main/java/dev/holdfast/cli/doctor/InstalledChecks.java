@@ -40,20 +40,20 @@ final class InstalledChecks {
             switch (need.kind()) {
                 case "libc" -> checks.add(Check.of(same ? Verdict.OK : Verdict.WARN, "libc", Check.CLUSTER,
                         described(there), "the same on all nodes",
-                        "text is sorted differently: after a move a database has to rebuild its text indexes (REINDEX)"));
+                        "different versions can sort text differently. Rebuild a database's text indexes after it moves (REINDEX)"));
                 case "guard" -> there.forEach((node, memory) -> checks.add(guardMemory(node, memory, isOneHost)));
                 case "commit" -> there.forEach((node, room) -> checks.add(commit(node, room)));
                 case "user" -> checks.add(Check.of(same && !nowhere ? Verdict.OK : Verdict.WARN, "user", need.guest(),
-                        need.what() + " is " + described(there), "there, with the same number, on all nodes that may run it",
-                        "create it, or give it one number everywhere (usermod -u, groupmod -g, then chown its files)"));
+                        need.what() + " is " + described(there), "present with the same UID and GID on all nodes that may run the guest",
+                        "create the user, or give it the same IDs on all nodes (usermod -u, groupmod -g, then chown its files)"));
                 case "keys" -> checks.add(Check.note("keys", need.guest(),
-                        "it runs as the node's user and can read the keys of " + String.join(", ", there.keySet()),
-                        "give it an account of its own: './holdfast guest set " + need.guest() + " user=NAME'"));
+                        "the guest runs as the node's user and can read the keys of " + String.join(", ", there.keySet()),
+                        "give the guest its own account: './holdfast guest set " + need.guest() + " user=NAME'"));
                 case "path" -> {
                     if (!same) {
                         checks.add(Check.warn("program", need.guest(), need.what() + ": " + described(there),
-                                "the same on all nodes that may run it",
-                                "install the same version everywhere, or name those that have it in nodes.allowed"));
+                                "the same on all nodes that may run the guest",
+                                "install the same version on all nodes, or list the nodes that have it in nodes.allowed"));
                     }
                 }
                 default -> { }
@@ -67,7 +67,7 @@ final class InstalledChecks {
         boolean isPageable = memory.equals("pageable");
         return Check.of(isPageable && !isOneHost ? Verdict.WARN : Verdict.OK, "guard-memory", node,
                 isPageable ? "the guard may be paged out" : memory, "locked",
-                "start the node without a limit of locked memory (ulimit -l unlimited), as the unit holdfast@ does");
+                "start the node with unlimited locked memory (ulimit -l unlimited), as the systemd unit holdfast@ does");
     }
 
     /** @param room free and needed bytes */
@@ -76,8 +76,8 @@ final class InstalledChecks {
         Verdict verdict = bytes[0] < bytes[1] ? Verdict.FAIL : bytes[0] < 2 * bytes[1] ? Verdict.WARN : Verdict.OK;
         return Check.of(verdict, "commit", node,
                 Size.of(bytes[0]) + " of memory can still be committed (vm.overcommit_memory=2)",
-                "2 × " + Size.of(bytes[1]) + ", which the start of a process takes",
-                "'sysctl vm.overcommit_memory=0', or raise vm.overcommit_ratio: without room no guest starts");
+                "2 × " + Size.of(bytes[1]) + ", the memory needed to start a process",
+                "run 'sysctl vm.overcommit_memory=0' or raise vm.overcommit_ratio. Guests cannot start without this memory");
     }
 
     private static String described(Map<String, String> there) {

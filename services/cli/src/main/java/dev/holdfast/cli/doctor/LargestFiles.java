@@ -34,7 +34,7 @@ final class LargestFiles {
                 .limit(NAMED)
                 .map(each -> each.getKey() + " (" + Size.of(each.getValue()) + ")")
                 .collect(Collectors.joining(", "));
-        String heading = sizes.containsKey(top) ? ". Largest in the node's folder: " : ". Largest found within a second: ";
+        String heading = sizes.containsKey(top) ? ". Largest in the node's folder: " : ". Largest found in a one-second search: ";
         return largest.isEmpty()
                 ? room
                 : new Check(room.name(), room.where(), room.verdict(), room.measured(), room.limit(), room.advice() + heading + largest);

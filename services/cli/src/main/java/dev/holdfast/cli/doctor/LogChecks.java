@@ -55,7 +55,7 @@ final class LogChecks {
     /** Of a log that stands still for longer than a lease only that is said: the rest may have ended since. */
     List<Check> all() {
         List<Check> checks = new ArrayList<>();
-        checks.add(judged(Area.LOG, "log", Check.CLUSTER, "heartbeats arrive", "they do"));
+        checks.add(judged(Area.LOG, "log", Check.CLUSTER, "heartbeats arrive", "heartbeats arrive"));
         if (!health.isCurrent()) {
             return checks;
         }
@@ -102,41 +102,41 @@ final class LogChecks {
         String measured = "longest wait for an acknowledgement " + Span.of(waited) + " in " + Span.of(beats.span())
                 + ", lease " + DurationText.of(timing.lease());
         String limit = "lease >= 1.5 x " + DurationText.of(TimingRule.KAFKA_GAP)
-                + ", Kafka's longest failover, and 1.5 x what was seen";
+                + " (Kafka's longest failover) and >= 1.5 x the longest wait";
         List<TimingRule.Unsafe> unsafe = TimingRule.unsafe(timing);
         if (!unsafe.isEmpty()) {
             return Check.fail("kafka-gap", Check.CLUSTER, measured + "; " + unsafe.getFirst(), limit,
-                    "'settings set' with what it says");
+                    "correct that value with 'settings set'");
         }
         Verdict verdict = waited.compareTo(survived) > 0 ? Verdict.FAIL
                 : waited.compareTo(TimingRule.KAFKA_GAP) > 0 ? Verdict.WARN : Verdict.OK;
         return Check.of(verdict, "kafka-gap", Check.CLUSTER, measured, limit,
-                "find out what holds the brokers up (disks, network, load); or 'settings set' a lease of at least "
+                "find out what slows the brokers (disks, network, load), or use 'settings set' to set a lease of at least "
                         + DurationText.of(Duration.ofMillis(waited.toMillis() * 3 / 2)));
     }
 
     private Check node(NodeState node) {
-        return judged(Area.NODE, "node", node.name(), "live, as " + node.incarnation(), "live");
+        return judged(Area.NODE, "node", node.name(), "live, incarnation " + node.incarnation(), "live");
     }
 
     private Check guard(String node) {
         String kind = beats.newest(node).map(Heartbeat::guardKind).orElse(state.node(node).guardKind());
         if (kind == null) {
-            return Check.warn("guard", node, "unknown: it has not beaten", "a guard", "start it");
+            return Check.warn("guard", node, "unknown: the node has sent no heartbeat", "a running guard", "start the node");
         }
         if (kind.equals("none")) {
-            return Check.fail("guard", node, "none", "a guard",
-                    "it takes no guests, and nothing but 'fence confirm' discharges it: see its logs/guard.log");
+            return Check.fail("guard", node, "none", "a running guard",
+                    "see the node's logs/guard.log. Without a guard it takes no guests, and only 'fence confirm' can fence it");
         }
         return Check.ok("guard", node, kind.equals("process")
-                ? "process; a machine that is frozen as a whole and resumed is not covered by one"
-                : kind, "a guard");
+                ? "process; it does not protect a machine that is frozen as a whole and then resumed"
+                : kind, "a running guard");
     }
 
     /** Of a node that keeps volumes on one, as decided; room for guests is the cluster's to judge. */
     private Optional<Check> pool(NodeState node) {
         return Optional.ofNullable(node.poolVerdict()).map(verdict -> judged(
-                Area.POOL, "pool", node.name(), verdict.says(), "well, less than " + PoolHealth.WARNS_AT + " % used"));
+                Area.POOL, "pool", node.name(), verdict.says(), "healthy, less than " + PoolHealth.WARNS_AT + " % used"));
     }
 
     private Check settings(String node) {
@@ -144,7 +144,7 @@ final class LogChecks {
         long runs = beats.newest(node).map(Heartbeat::settingsVersion).orElse(state.node(node).settingsVersion());
         boolean matters = state.node(node).isLive() && runs != inForce;
         return Check.of(matters ? Verdict.WARN : Verdict.OK, "settings", node, "v" + runs, "v" + inForce,
-                "it takes them on with one of its next beats; if not, restart it");
+                "the node should apply the new settings within a few heartbeats. If it does not, restart it");
     }
 
     /**
@@ -160,14 +160,13 @@ final class LogChecks {
         String limit = "within " + percent(rho);
         Verdict verdict = judged(byReader.values(), rho);
         if (byReader.isEmpty()) {
-            return Check.ok("clock", node, "too few beats to tell", limit);
+            return Check.ok("clock", node, "too few heartbeats to measure", limit);
         }
         String measured = byReader.entrySet().stream()
-                .map(entry -> rate(entry.getValue()) + " by " + entry.getKey())
+                .map(entry -> rate(entry.getValue()) + " measured by " + entry.getKey())
                 .collect(Collectors.joining(", "));
         return Check.of(verdict, "clock", node, measured, limit,
-                "a clock that errs by more breaks what every fence relies on: look at the machine's clock source, "
-                        + "or 'settings set' a larger rho");
+                "fencing is unsafe with a larger clock drift. Check the machine's clock source, or raise rho with 'settings set'");
     }
 
     /** Two clocks that each err by rho may part by twice as much. */
@@ -189,7 +188,7 @@ final class LogChecks {
 
     private Check guest(GuestState guest) {
         if (!guest.isWanted()) {
-            return judged(Area.GUEST, "guest", guest.name(), "not wanted: " + lower(guest.requested()), "as it is wanted");
+            return judged(Area.GUEST, "guest", guest.name(), "requested state: " + lower(guest.requested()), "in its requested state");
         }
         return judged(Area.GUEST, "guest", guest.name(),
                 guest.phase() instanceof GuestPhase.Running running && running.answering()
@@ -211,8 +210,8 @@ final class LogChecks {
         Verdict verdict = lacking.isEmpty() ? Verdict.OK : lacking.size() + 1 < may.size() ? Verdict.WARN : Verdict.FAIL;
         return Optional.of(Check.of(verdict, "machine", guest.name(),
                 lacking.isEmpty() ? "can run on " + String.join(", ", may) : String.join("; ", lacking),
-                "every node that may run it can",
-                "give these nodes what they lack, or leave them out with 'guest set " + guest.name() + " nodes.allowed=[…]'"));
+                "all allowed nodes can run it",
+                "install what these nodes lack, or exclude them with 'guest set " + guest.name() + " nodes.allowed=[…]'"));
     }
 
     private Optional<Check> copies(GuestState guest) {
@@ -224,11 +223,11 @@ final class LogChecks {
                 .filter(guest.spec().replication()::isTarget)
                 .map(node -> node + " " + clocks.age(guest.replicas().get(node), running.runner())
                         .map(Span::of)
-                        .orElse("none of this run"))
+                        .orElse("has no replica of the current run"))
                 .collect(Collectors.joining(", "));
         Duration interval = guest.spec().replication().interval();
         Check check = judged(Area.COPIES, "copies", guest.name(), ages,
-                "a new one every " + DurationText.of(interval) + ", on each target");
+                "a new replica every " + DurationText.of(interval) + ", on each target");
         return Optional.of(check.verdict() == Verdict.OK ? check : new Check(
                 check.name(), check.where(), check.verdict(), check.measured() + " (" + ages + ")", check.limit(),
                 check.advice()));

@@ -52,7 +52,7 @@ record LogReading(
         ClusterState state = new StateReader(access).read()
                 .map(PresentState::state)
                 .filter(present -> present.settings() != null)
-                .orElseThrow(() -> Failure.noAnswer("nothing has been decided yet"));
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decisions yet"));
         BeatHistory beats = BeatHistory.read(access);
         long before = JournalEnd.newestBeat(access);
         List<Check> topics = new ArrayList<>(TopicChecks.of(access));
@@ -105,16 +105,16 @@ record LogReading(
      * @param active nodes that say that they decide
      */
     Check decisions(List<String> active) {
-        String by = active.isEmpty() ? "nobody says that it decides" : String.join(" and ", active)
-                + (active.size() == 1 ? " decides" : " say that they decide");
-        String measured = by + "; " + (decidedAfter - decidedBefore) + " more beats decided upon and journalled "
-                + "meanwhile, " + Math.max(0, writtenBefore - decidedAfter) + " left of those before";
-        String limit = "one decides, none left";
+        String by = active.isEmpty() ? "no node reports that it makes decisions" : String.join(" and ", active)
+                + (active.size() == 1 ? " makes the decisions" : " each report that they make decisions");
+        String measured = by + "; " + (decidedAfter - decidedBefore) + " heartbeats processed and journalled during the check, "
+                + Math.max(0, writtenBefore - decidedAfter) + " older ones still waiting";
+        String limit = "one node makes decisions, no heartbeats waiting";
         if (decidedAfter <= decidedBefore || decidedAfter < writtenBefore) {
             return Check.fail("decisions", Check.CLUSTER, measured, limit,
-                    "a majority of brokers must be on; GET /quorum of each node says what its quorum service does");
+                    "make sure that a majority of brokers is running. GET /quorum on each node shows the state of its quorum service");
         }
         return Check.of(active.size() == 1 ? Verdict.OK : Verdict.WARN, "decisions", Check.CLUSTER, measured, limit,
-                "it may be changing hands: look again; GET /quorum of each node says what it does");
+                "another node may be taking over. Run doctor again. GET /quorum on each node shows the state of its quorum service");
     }
 }

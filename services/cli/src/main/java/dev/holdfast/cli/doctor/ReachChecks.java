@@ -62,32 +62,32 @@ final class ReachChecks {
     Check ports(String node, String address, List<Integer> ports, List<Integer> silent) {
         String limit = "all of " + ports;
         if (silent.isEmpty()) {
-            return Check.ok("ports", node, "all answer at " + address, limit);
+            return Check.ok("ports", node, "all ports answer at " + address, limit);
         }
         if (silent.size() == ports.size()) {
-            return Check.warn("ports", node, "none answers at " + address, limit,
-                    "start the node, or see to the network" + (config.secure()
-                            ? "; check the clock of its machine ('date') and its certificates ('security list'): "
-                                    + "a node does not start if they are not valid by its clock"
+            return Check.warn("ports", node, "no port answers at " + address, limit,
+                    "start the node, or check the network" + (config.secure()
+                            ? ". Also check its clock ('date') and its certificates ('security list'). A node does not start "
+                                    + "if its clock is outside their validity period"
                             : ""));
         }
         boolean mayBeBehindSsh = silent.equals(List.of(Ports.REPLICATION)) && !(config.reach() instanceof Net);
         return mayBeBehindSsh
                 ? Check.ok("ports", node, Ports.REPLICATION + " does not answer at " + address
-                        + ": replication goes over ssh, or is not reached from here", limit)
+                        + ": replication uses ssh, or this machine cannot reach the port", limit)
                 : Check.fail("ports", node, silent + " do not answer at " + address, limit,
-                        "what runs on the node, and what lies between? Its logs say what it waits for");
+                        "check the node's services and any firewall in between. The node's logs show what it is waiting for");
     }
 
     private static Check health(String node, Optional<NodeHttp.Answer> answer) {
         String limit = "holds its lease, guard armed";
         if (answer.isEmpty()) {
-            return Check.fail("lease", node, "the node does not say", limit, "see its logs/node.log");
+            return Check.fail("lease", node, "the node does not answer", limit, "see the node's logs/node.log");
         }
         return answer.get().status() == 200
                 ? Check.ok("lease", node, answer.get().text(), limit)
                 : Check.fail("lease", node, answer.get().text(), limit,
-                        "it comes back by itself unless it says that it does not begin; see its logs/node.log");
+                        "see the node's logs/node.log. The node recovers by itself, unless it reports a reason why it cannot start");
     }
 
     private static boolean answers(String address, int port) {

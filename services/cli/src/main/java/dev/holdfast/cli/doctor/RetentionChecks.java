@@ -40,11 +40,11 @@ final class RetentionChecks {
         try {
             return new RetentionChecks(access.admin(), config).all();
         } catch (ExecutionException failed) {
-            return List.of(Check.warn("journal", Check.CLUSTER, "the brokers do not say how long the log is kept: "
-                    + failed.getCause().getMessage(), "", "look again"));
+            return List.of(Check.warn("journal", Check.CLUSTER, "cannot read the log's retention from the brokers: "
+                    + failed.getCause().getMessage(), "", "run doctor again"));
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted while asking how long the log is kept");
+            throw Failure.failed("interrupted while reading the log's retention");
         }
     }
 
@@ -65,7 +65,7 @@ final class RetentionChecks {
     static Check journal(Optional<Kept> filed) {
         Duration promised = TopicCatalogue.AUDIT_JOURNAL.keptFor();
         if (filed.isEmpty()) {
-            return Check.ok("journal", Check.CLUSTER, "a node will say within a minute how long it is kept",
+            return Check.ok("journal", Check.CLUSTER, "retention not known yet; a node will report it within a minute",
                     "at least " + Span.of(promised));
         }
         Duration period = filed.get().period();
@@ -83,23 +83,23 @@ final class RetentionChecks {
                 .sorted()
                 .collect(Collectors.joining(", "));
         return Check.of(tooLate.isEmpty() ? Verdict.OK : Verdict.WARN, "history", Check.CLUSTER,
-                tooLate.isEmpty() ? "nothing was deleted before its time" : "deleted before their time: " + tooLate,
-                "each topic as long as it is kept",
-                "find out who deletes: a person, a setting of the topic (retention.bytes), or a broker of an older release whose "
-                        + "clock is wrong");
+                tooLate.isEmpty() ? "no records were deleted early" : "records deleted early: " + tooLate,
+                "no records deleted before their retention ends",
+                "find out what deletes them: a person, a topic setting (retention.bytes), or a broker of an older release "
+                        + "with a wrong clock");
     }
 
     static Check room(String node, LogDisk disk, RoomForecast forecast) {
-        String measured = "the log takes " + Size.of(disk.taken()) + ", " + Size.of(disk.free()) + " free";
+        String measured = "the log uses " + Size.of(disk.taken()) + ", " + Size.of(disk.free()) + " free";
         if (forecast.perDay() > 0) {
             measured += ", and grows by " + Size.of(forecast.perDay()) + " a day";
         }
         if (forecast.full() == null) {
-            return Check.ok("room", node, measured, "room for all that is kept");
+            return Check.ok("room", node, measured, "enough space for the retention period");
         }
         return Check.of(forecast.full().compareTo(SOON) < 0 ? Verdict.FAIL : Verdict.WARN, "room", node,
-                measured + ": full in " + Span.of(forecast.full()), "room for all that is kept",
-                "give it a larger disk; without room the oldest records go first, those of the journal too");
+                measured + ": full in " + Span.of(forecast.full()), "enough space for the retention period",
+                "give the node a larger disk. When space runs out, the oldest records are deleted, including journal entries");
     }
 
     private Map<String, Long> offsets(Map<String, Kept> kept, OffsetSpec which) throws ExecutionException, InterruptedException {

@@ -25,10 +25,11 @@ final class TopicChecks {
             return List.of(inSync(topics));
         } catch (ExecutionException failed) {
             return List.of(Check.fail("topics", Check.CLUSTER,
-                    "the brokers do not say: " + failed.getCause().getMessage(), "all there", "'status' and the nodes' logs; 'up' makes what is missing"));
+                    "cannot read the topics from the brokers: " + failed.getCause().getMessage(), "all topics exist",
+                            "run './holdfast status' and read the nodes' logs. './holdfast up' creates missing topics"));
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted while asking for topics");
+            throw Failure.failed("interrupted while reading the topics");
         }
     }
 
@@ -44,8 +45,8 @@ final class TopicChecks {
         int least = Majority.of(copies);
         Verdict verdict = fewest < least ? Verdict.FAIL : behind > 0 ? Verdict.WARN : Verdict.OK;
         return Check.of(verdict, "topics", Check.CLUSTER,
-                topics.size() + " topics, " + behind + " with a copy behind, fewest copies in sync " + fewest,
-                copies + " in sync; below " + least + " nothing is acknowledged",
-                "bring the brokers back that are missing; they catch up by themselves");
+                topics.size() + " topics, " + behind + " with a lagging replica, fewest in-sync replicas " + fewest,
+                copies + " in sync; writes need at least " + least,
+                "start the missing brokers. They catch up by themselves");
     }
 }

@@ -102,13 +102,13 @@ public final class DrillCommand extends Verb implements TopCommand {
     @Override
     public Integer call() {
         if (pull != null && !guests.isEmpty()) {
-            throw Failure.badInput("--pull " + pull + ": the guests concerned are those of that node; name no others");
+            throw Failure.badInput("--pull " + pull + ": do not name guests with --pull. The drill affects all guests on that node");
         }
         try (ClusterAccess access = access()) {
             Stage stage = new Stage(access, operator(access), screen()::progress);
             ClusterState state = stage.state();
             if (state.settings() == null) {
-                throw Failure.noAnswer("no settings are in force yet: the cluster is still starting");
+                throw Failure.noAnswer("the cluster is still starting and has no settings yet. Try again in a few seconds");
             }
             return pull == null ? move(stage, state) : pull(stage, state);
         }
@@ -127,8 +127,8 @@ public final class DrillCommand extends Verb implements TopCommand {
         for (String name : chosen) {
             GuestState guest = known(state, name);
             against.addAll(DrillRule.againstMoving(state, guest, maxLoss));
-            stage.say(name + " moves to another node and back: two outages " + Expected.ofMove(stage.access(), name)
-                    + ", nothing is lost");
+            stage.say(name + " will move to another node and back: two outages " + Expected.ofMove(stage.access(), name)
+                    + ", no data loss");
         }
         if (check) {
             return checked(against);
@@ -144,7 +144,7 @@ public final class DrillCommand extends Verb implements TopCommand {
                 .map(GuestState::name)
                 .toList();
         if (movable.isEmpty()) {
-            throw Failure.failed("no guest may be moved in a drill: none is wanted running whose specification allows it");
+            throw Failure.failed("no guest to move. A drill needs a guest that is requested to run and does not have 'drill: forbidden'");
         }
         return movable;
     }
@@ -164,21 +164,22 @@ public final class DrillCommand extends Verb implements TopCommand {
         String node = victim(state);
         List<GuestState> hit = DrillRule.on(state, state.node(node));
         Duration fenced = state.settings().timing().silenceUntilFenced();
-        stage.say(node + " loses its power. It is fenced about " + Span.of(fenced) + " later (profile "
+        stage.say(node + " will lose power and be fenced about " + Span.of(fenced) + " later (profile "
                 + state.settings().timing().profile() + ")" + (hit.isEmpty() ? "; no guest runs there" : ""));
-        hit.forEach(guest -> stage.say(guest.name() + " is away for " + Expected.ofPull(stage.access(), guest.name(), fenced)
-                + ", and what it wrote after its newest copy is lost"));
+        hit.forEach(guest -> stage.say(guest.name() + " will be down for " + Expected.ofPull(stage.access(), guest.name(), fenced)
+                + ". Data written after its newest replica will be lost"));
         if (check) {
             return checked(DrillRule.againstPulling(state, state.node(node), maxLoss));
         }
         if (!yes) {
-            throw Failure.badInput("--pull " + pull + ": nothing was done; with --yes it is");
+            throw Failure.badInput("--pull " + pull + ": nothing was done. Add --yes to power off the node");
         }
         Instant begun = Instant.now();
         Outcome outcome = new PullDrill(stage, cluster(), maxLoss, within == null ? fenced.plus(RECOVERED_WITHIN) : within)
                 .run(node);
-        hit.forEach(guest -> stage.say(guest.name() + " stays where it is now; './holdfast guest switchover " + guest.name()
-                + " --to " + node + "' moves it back"));
+        hit.forEach(guest -> stage.say(guest.name() + " stays on its current node. To move it back, run './holdfast guest "
+                + "switchover " + guest.name()
+                + " --to " + node + "'"));
         return file(outcome, state.decisions(), begun, maxLoss);
     }
 
@@ -191,12 +192,12 @@ public final class DrillCommand extends Verb implements TopCommand {
             return pull;
         }
         if (!state.guests().containsKey(pull)) {
-            throw Failure.badInput("--pull " + pull + ": no node or guest of that name; the nodes are "
-                    + String.join(", ", config().nodes()) + ", the guests " + String.join(", ", state.guests().keySet()));
+            throw Failure.badInput("--pull " + pull + ": no node or guest has this name. Nodes: "
+                    + String.join(", ", config().nodes()) + ". Guests: " + String.join(", ", state.guests().keySet()));
         }
         String home = Stage.home(state.guests().get(pull));
         if (home == null) {
-            throw Failure.failed("--pull " + pull + ": it does not answer anywhere at present");
+            throw Failure.failed("--pull " + pull + ": the guest does not answer on any node now. Check './holdfast status'");
         }
         return home;
     }
@@ -206,7 +207,7 @@ public final class DrillCommand extends Verb implements TopCommand {
     private int checked(List<String> against) {
         boolean well = against.isEmpty();
         screen().result(
-                well ? "nothing speaks against it" : "no drill: " + String.join("; ", against),
+                well ? "the drill is allowed" : "no drill: " + String.join("; ", against),
                 Fields.of("allowed", well).and("against", against));
         return well ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -217,7 +218,7 @@ public final class DrillCommand extends Verb implements TopCommand {
         List<Receipt> receipts = receipts(outcome.guests(), since, begun);
         for (String guest : outcome.guests()) {
             if (receipts.stream().noneMatch(receipt -> receipt.guest().equals(guest))) {
-                faults.add("the journal tells of no outage of " + guest + " that is over");
+                faults.add("the journal has no completed outage of " + guest);
             }
         }
         List<String> files = new ArrayList<>();
@@ -225,7 +226,7 @@ public final class DrillCommand extends Verb implements TopCommand {
         for (Receipt receipt : receipts) {
             Duration lost = receipt.loss().window();
             if (mostLost != null && (lost == null || lost.compareTo(mostLost) > 0)) {
-                faults.add(receipt.guest() + " lost " + Span.of(lost) + ", more than " + Span.of(mostLost));
+                faults.add(receipt.guest() + " lost " + Span.of(lost) + " of data, more than the limit of " + Span.of(mostLost));
             }
             files.add(ReceiptFiles.file(folder, receipt, config().name()).toString());
         }
@@ -256,6 +257,6 @@ public final class DrillCommand extends Verb implements TopCommand {
             screen().line("  filed as " + files.get(i));
             screen().line("");
         }
-        screen().line(faults.isEmpty() ? "PASSED: it went as it should" : "FAILED: " + String.join("; ", faults));
+        screen().line(faults.isEmpty() ? "PASSED: the drill completed as expected" : "FAILED: " + String.join("; ", faults));
     }
 }

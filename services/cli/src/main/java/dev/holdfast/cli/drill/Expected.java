@@ -18,15 +18,15 @@ final class Expected {
 
     static String ofMove(ClusterAccess access, String guest) {
         return last(access, guest, recovered -> recovered.fence() == null && recovered.promoted() != null)
-                .map(outage -> "of about " + Span.of(outage) + ", as the last one")
-                .orElse("of some seconds");
+                .map(outage -> "of about " + Span.of(outage) + " (as last time)")
+                .orElse("of a few seconds");
     }
 
     /** @param fenced T: before that nothing can be recovered */
     static String ofPull(ClusterAccess access, String guest, Duration fenced) {
         return last(access, guest, recovered -> recovered.fence() != null)
-                .map(outage -> "about " + Span.of(outage) + ", as the last time")
-                .orElse("some seconds more than " + Span.of(fenced));
+                .map(outage -> "about " + Span.of(outage) + " (as last time)")
+                .orElse("a few seconds more than " + Span.of(fenced));
     }
 
     private static Optional<Duration> last(ClusterAccess access, String guest, Predicate<GuestRecovered> kind) {

@@ -61,8 +61,9 @@ final class MoveDrill {
     private List<String> thereAndBack(String name) {
         String from = Stage.home(stage.state().guests().get(name));
         stage.ask(new Switchover(name, null));
-        try (IfStopped _ = new IfStopped(() -> stage.say("stopped: " + name + " stays where it went; './holdfast guest switchover "
-                + name + " --to " + from + "' moves it back"))) {
+        try (IfStopped _ = new IfStopped(() -> stage.say("stopped: " + name
+                + " is not moved back. To move it back, run './holdfast guest switchover "
+                + name + " --to " + from + "'"))) {
             return awayAndBack(name, from);
         }
     }
@@ -77,7 +78,7 @@ final class MoveDrill {
         stage.wish(new RequestReplication(name));
         Duration copied = within.plus(stage.state().guests().get(name).spec().replication().interval());
         if (!stage.await(state -> Stage.isTarget(state.guests().get(name), from), copied)) {
-            return List.of(name + " stays on " + to + ": " + from + " holds no copy of its present run after "
+            return List.of(name + " stays on " + to + ": " + from + " has no replica of its current run after "
                     + copied.toSeconds() + " s");
         }
         stage.ask(new Switchover(name, from));

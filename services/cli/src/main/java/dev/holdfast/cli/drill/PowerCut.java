@@ -29,7 +29,7 @@ final class PowerCut implements AutoCloseable {
     /** @throws Failure if the process is ending: nobody would switch the node on again */
     synchronized Pulled pull() {
         if (over) {
-            throw Failure.failed("stopped before " + node + " lost its power");
+            throw Failure.failed("stopped before " + node + " was powered off");
         }
         off = true;
         return cluster.kill(node);
@@ -38,12 +38,12 @@ final class PowerCut implements AutoCloseable {
     private void stopped() {
         try {
             if (switchOn("stopped: switching " + node + " on again")) {
-                progress.accept(node + " is on. What becomes of its guests is decided as after any loss of power: './holdfast "
-                        + "status' shows it, './holdfast receipt' what it cost");
+                progress.accept(node + " is on. The cluster handles its guests as after any power failure. See './holdfast "
+                        + "status' for their state and './holdfast receipt' for the outage");
             }
         } catch (Failure failure) {
-            progress.accept(node + " is still off: " + failure.getMessage() + ". './holdfast node start " + node
-                    + "' switches it on");
+            progress.accept(node + " is still off: " + failure.getMessage() + ". Start it with './holdfast node start " + node
+                    + "'");
         }
     }
 

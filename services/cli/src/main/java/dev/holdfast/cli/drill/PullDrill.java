@@ -51,7 +51,7 @@ final class PullDrill {
             stage.say("the power of " + node + " is gone: " + pulled.killed().size() + " processes killed in "
                     + Span.of(pulled.took()));
             if (stage.await(state -> isOver(state, node, guests), within)) {
-                stage.say(node + " is fenced" + (guests.isEmpty() ? "" : ", and answering elsewhere: "
+                stage.say(node + " is fenced" + (guests.isEmpty() ? "" : ". Guests that now answer on other nodes: "
                         + String.join(", ", guests)));
             } else {
                 faults.add(missing(node, guests) + " after " + within.toSeconds() + " s");
@@ -87,10 +87,10 @@ final class PullDrill {
         }
         if (!stage.await(state -> guests.stream().map(state.guests()::get)
                 .allMatch(guest -> guest != null && Stage.isTarget(guest, node)), COPIED_WITHIN)) {
-            return List.of(node + " is back, and holds no new copy of " + String.join(", ", guests) + " after "
-                    + COPIED_WITHIN.toSeconds() + " s; './holdfast replicas' says why");
+            return List.of(node + " is back, but has no new replica of " + String.join(", ", guests) + " after "
+                    + COPIED_WITHIN.toSeconds() + " s. See './holdfast replicas' for the reason");
         }
-        stage.say(node + " is back" + (guests.isEmpty() ? "" : ", with new copies of " + String.join(", ", guests)));
+        stage.say(node + " is back" + (guests.isEmpty() ? "" : ", with new replicas of " + String.join(", ", guests)));
         return List.of();
     }
 

@@ -64,7 +64,7 @@ final class Stage {
      * @throws Failure if it does not answer
      */
     ClusterState state() {
-        return look().orElseThrow(() -> Failure.noAnswer("the cluster has not decided anything yet"));
+        return look().orElseThrow(() -> Failure.noAnswer("the cluster has made no decisions yet"));
     }
 
     private Optional<ClusterState> look() {

@@ -29,7 +29,7 @@ class RetentionChecksTest {
         assertThat(RetentionChecks.begins(kept, Map.of(JOURNAL, 100L)).verdict()).isEqualTo(Verdict.OK);
         Check check = RetentionChecks.begins(kept, Map.of(JOURNAL, 7_757L));
         assertThat(check.verdict()).isEqualTo(Verdict.WARN);
-        assertThat(check.measured()).isEqualTo("deleted before their time: audit.journal (7657 records)");
+        assertThat(check.measured()).isEqualTo("records deleted early: audit.journal (7657 records)");
     }
 
     @Test
@@ -41,7 +41,7 @@ class RetentionChecksTest {
         Check small = room(kept, 100 * GIB);
         assertThat(small.verdict()).isEqualTo(Verdict.WARN);
         assertThat(small.measured())
-                .isEqualTo("the log takes 10 GiB, 100 GiB free, and grows by 1.0 GiB a day: full in 100 d");
+                .isEqualTo("the log uses 10 GiB, 100 GiB free, and grows by 1.0 GiB a day: full in 100 d");
         assertThat(room(kept, 5 * GIB).verdict()).isEqualTo(Verdict.FAIL);
     }
 

@@ -36,7 +36,7 @@ class DrillCommandTest {
     void aPullConcernsTheGuestsOfItsNodeAndNoOthers() {
         assertThat(run("drill", "shop-db", "--pull", "a", "--yes")).isEqualTo(ExitCode.USAGE);
 
-        assertThat(err.toString()).contains("--pull a: the guests concerned are those of that node");
+        assertThat(err.toString()).contains("--pull a: do not name guests with --pull");
     }
 
     @Test

@@ -40,8 +40,8 @@ public record Addresses(Map<String, String> byNode) implements Reach {
         InvalidConfig.require(address != null && (isLiteral(address) || HOST.matcher(address).matches()), field, address,
                 "must be an IPv4 address or a host name");
         InvalidConfig.require(!address.startsWith("0."), field, address,
-                "must be the one address that the other machines use, not all of them");
+                "must be the specific address that the other machines use, not a wildcard");
         InvalidConfig.require(!address.endsWith(ClusterConfig.DOMAIN), field, address,
-                "must not end in " + ClusterConfig.DOMAIN + ": those names are made from these addresses");
+                "must not end in " + ClusterConfig.DOMAIN + ": Holdfast generates those names from these addresses");
     }
 }

@@ -46,7 +46,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         InvalidConfig.require(clusterId != null && CLUSTER_ID.matcher(clusterId).matches(), "clusterId", clusterId,
                 "must be 22 characters of URL-safe base64");
         InvalidConfig.require(reach != null, "net", null,
-                "must be one of 127.77 to 127.99, or addresses must name one for each node");
+                "must be one of 127.77 to 127.99, unless 'addresses' gives an address for each node");
         InvalidConfig.require(voters != null, "nodes", null, "must list 3, 5 or 7 node names");
         InvalidConfig.require(Set.of(3, 5, 7).contains(voters.size()), "nodes", voters, "must list 3, 5 or 7 node names");
         voters.forEach(node -> requireName("nodes", node));
@@ -147,7 +147,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
      */
     public Addresses addresses() {
         if (!(reach instanceof Addresses)) {
-            throw new IllegalStateException("the nodes of " + name + " have no machines of their own");
+            throw new IllegalStateException("the nodes of " + name + " all run on one host");
         }
         Map<String, String> byNode = new LinkedHashMap<>();
         nodes().forEach(node -> byNode.put(node, addressOf(node)));
@@ -191,8 +191,8 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     public Net net() {
         return switch (reach) {
             case Net net -> net;
-            case Addresses addresses -> throw new IllegalStateException("cluster " + name + " has no network on this host: "
-                    + "its nodes have machines of their own");
+            case Addresses addresses -> throw new IllegalStateException("cluster " + name
+                    + " has no local network: its nodes run on separate machines");
         };
     }
 
@@ -215,7 +215,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         int before = voters.size();
         for (NonVoter node : nonVoters) {
             InvalidConfig.require(names.add(node.name()), field, node.name(), "must not repeat a name");
-            InvalidConfig.require(node.id() > before, field, node.id(), "must have ids that grow, after those of the voters");
+            InvalidConfig.require(node.id() > before, field, node.id(), "must have increasing ids, higher than the voters' ids");
             before = node.id();
             boolean needsAddress = reach instanceof Addresses;
             InvalidConfig.require(needsAddress == (node.address() != null), field + "." + node.name(), node.address(),
@@ -228,8 +228,8 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     }
 
     private static void requireUsable(String field, List<String> names) {
-        InvalidConfig.require(!names.contains("links"), field, "links", "is the folder of the relays: take another name");
-        InvalidConfig.require(!names.contains("security"), field, "security", "is the folder of keys: take another name");
+        InvalidConfig.require(!names.contains("links"), field, "links", "is reserved for the relays' folder. Choose another name");
+        InvalidConfig.require(!names.contains("security"), field, "security", "is reserved for the keys' folder. Choose another name");
     }
 
     private static void requireName(String field, String value) {

@@ -104,7 +104,7 @@ public final class ConfigFile {
         Object addresses = fields.get(Addresses.FIELD);
         String net = text(fields, "net");
         InvalidConfig.require(addresses == null || net == null, Addresses.FIELD, addresses,
-                "must be left out of a cluster that has a net: its nodes are all on one host");
+                "must be left out when 'net' is set, because all nodes then run on one host");
         if (addresses != null) {
             return new Addresses(texts(Addresses.FIELD, addresses));
         }
@@ -154,7 +154,7 @@ public final class ConfigFile {
         try {
             return new NonVoter((String) map.get("name"), (Integer) map.get("id"), (String) map.get("address"));
         } catch (IllegalArgumentException invalid) {
-            throw new InvalidConfig(NON_VOTERS, value, "is wrong: " + invalid.getMessage());
+            throw new InvalidConfig(NON_VOTERS, value, "is invalid: " + invalid.getMessage());
         }
     }
 

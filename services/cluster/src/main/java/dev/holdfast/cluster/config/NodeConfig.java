@@ -20,7 +20,7 @@ public record NodeConfig(ClusterConfig cluster, String node, ReplicationConfig r
         cluster.idOf(node);
         InvalidConfig.require(replication.ssh().isEmpty() || cluster.reach() instanceof Addresses,
                 ReplicationConfig.FIELD + ".transport", "ssh",
-                "must be tcp in a cluster that has a net: its nodes are all on one host");
+                "must be tcp when 'net' is set, because all nodes then run on one host");
     }
 
     /** The same node in its cluster as it is now. */

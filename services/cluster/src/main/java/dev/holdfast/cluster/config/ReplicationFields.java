@@ -74,7 +74,7 @@ final class ReplicationFields {
         }
         return Optional.of(new ReplicationConfig.Ssh(
                 text(USER).orElseThrow(() -> new InvalidConfig(
-                        name(USER), null, "must name the account on the other machines that lets this node in")),
+                        name(USER), null, "must name the account that this node uses to log in to the other machines")),
                 fields.containsKey(PORT) ? port() : SshSettings.DEFAULT_PORT,
                 path(KEY_FILE), path(KNOWN_HOSTS)));
     }

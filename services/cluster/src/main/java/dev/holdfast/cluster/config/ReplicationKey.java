@@ -85,7 +85,7 @@ public final class ReplicationKey {
         try {
             String[] words = Files.readString(file).strip().split("\\s+");
             if (words.length < 2 || !words[0].matches("(ssh|ecdsa|sk)-[A-Za-z0-9@.-]+")) {
-                throw new IOException(file + " holds no public key");
+                throw new IOException(file + " contains no public key");
             }
             return String.join(" ", Arrays.asList(words).subList(0, 2));
         } catch (NoSuchFileException missing) {
@@ -99,7 +99,7 @@ public final class ReplicationKey {
         String said = new String(keygen.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {
             if (keygen.waitFor() != 0) {
-                throw new IOException("ssh-keygen made no key " + privateKey + ": " + said.replace('\n', ' '));
+                throw new IOException("ssh-keygen could not create the key " + privateKey + ": " + said.replace('\n', ' '));
             }
         } catch (InterruptedException interrupted) {
             keygen.destroyForcibly();

@@ -41,7 +41,7 @@ interface HostNames {
             return addressesOf(name).stream().findFirst().orElseThrow(() -> new UnknownHostException(name));
         } catch (UnknownHostException unknown) {
             throw new InvalidConfig("addresses." + node, name,
-                    "must have an IPv4 address that this machine can find; it finds none");
+                    "must resolve to an IPv4 address, but this machine finds none");
         }
     }
 
@@ -50,8 +50,8 @@ interface HostNames {
         boolean someAreElsewhere = found.values().stream().anyMatch(address -> !address.isLoopbackAddress());
         found.forEach((node, address) -> {
             if (someAreElsewhere && address.isLoopbackAddress()) {
-                throw new InvalidConfig("addresses." + node, addresses.byNode().get(node), "is " + address.getHostAddress()
-                        + " on this machine, at which no other machine reaches it: must be the address they use");
+                throw new InvalidConfig("addresses." + node, addresses.byNode().get(node), "resolves to " + address.getHostAddress()
+                        + " on this machine, which other machines cannot reach. It must be the address they use");
             }
         });
         if (found.values().stream().map(InetAddress::getHostAddress).distinct().count() < found.size()) {

@@ -90,7 +90,7 @@ public final class Authority {
             }
             return Optional.empty();
         } catch (GeneralSecurityException | IllegalArgumentException unusable) {
-            throw new IOException(key + " holds no private key of an authority: " + unusable.getMessage(), unusable);
+            throw new IOException(key + " contains no valid private key of a certificate authority: " + unusable.getMessage(), unusable);
         }
     }
 
@@ -118,7 +118,7 @@ public final class Authority {
         try {
             return Pem.certificates(Files.readString(file, StandardCharsets.ISO_8859_1));
         } catch (IllegalArgumentException unusable) {
-            throw new IOException(file + " holds no certificate: " + unusable.getMessage(), unusable);
+            throw new IOException(file + " contains no valid certificate: " + unusable.getMessage(), unusable);
         }
     }
 
@@ -218,6 +218,6 @@ public final class Authority {
     }
 
     private static IOException unable(Exception impossible) {
-        return new IOException("this JDK makes no certificates: " + impossible.getMessage(), impossible);
+        return new IOException("this JDK cannot create certificates: " + impossible.getMessage(), impossible);
     }
 }

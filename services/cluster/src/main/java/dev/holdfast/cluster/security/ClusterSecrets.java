@@ -79,7 +79,7 @@ public record ClusterSecrets(Path folder) {
     /** Makes authority, administrator and passwords of a new cluster. @throws IOException also if there are some already */
     public void create(ClusterConfig config) throws IOException {
         if (Files.exists(authorityKey())) {
-            throw new IOException(authorityKey() + " is there already");
+            throw new IOException(authorityKey() + " already exists");
         }
         SecretFile.makeFolder(folder);
         SecretFile.makeFolder(folder.resolve("nodes"));
@@ -186,7 +186,7 @@ public record ClusterSecrets(Path folder) {
             SecretFile.replace(
                     signingKeyOf(name), Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()) + "\n");
         } catch (GeneralSecurityException impossible) {
-            throw new IOException("this JDK makes no Ed25519 keys: " + impossible.getMessage(), impossible);
+            throw new IOException("this JDK cannot create Ed25519 keys: " + impossible.getMessage(), impossible);
         }
     }
 }

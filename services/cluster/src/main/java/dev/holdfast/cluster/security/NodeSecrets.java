@@ -88,7 +88,7 @@ public record NodeSecrets(Path folder) {
             return new RecordSigner(
                     clusterId, KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(encoded)));
         } catch (GeneralSecurityException | IllegalArgumentException noKey) {
-            throw new IOException(signingKey() + " holds no private key for Ed25519: " + noKey.getMessage(), noKey);
+            throw new IOException(signingKey() + " contains no valid Ed25519 private key: " + noKey.getMessage(), noKey);
         }
     }
 }

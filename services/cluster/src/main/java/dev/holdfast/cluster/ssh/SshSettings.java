@@ -40,7 +40,7 @@ public record SshSettings(String user, int port, Path keyFile, Path knownHosts) 
         requireReadable("keyFile", keyFile);
         requireReadable("knownHosts", knownHosts);
         BadSetting.require(isPrivate(keyFile), "keyFile", keyFile,
-                "must be for its owner alone: chmod 600 " + keyFile);
+                "must be accessible only to its owner. Run: chmod 600 " + keyFile);
     }
 
     private static void requirePath(String field, Path path) {
@@ -50,7 +50,7 @@ public record SshSettings(String user, int port, Path keyFile, Path knownHosts) 
 
     private static void requireReadable(String field, Path file) {
         BadSetting.require(Files.isRegularFile(file) && Files.isReadable(file), field, file,
-                "must be a file that this node can read: './holdfast node ssh-key FOLDER/NODE' makes it");
+                "must be a file that this node can read. Create it with './holdfast node ssh-key FOLDER/NODE'");
     }
 
     private static boolean isPrivate(Path file) {

@@ -34,7 +34,7 @@ public record SlowDisk(String node, String folder, Duration pending, Duration ne
     /** What it is to whoever asks whether all is well. */
     public Finding finding() {
         return new Finding(Finding.Area.DISK, node, true, "Node " + node + ": " + text(),
-                "see 'dmesg' there and the disk's own errors (smartctl -a)");
+                "check 'dmesg' and 'smartctl -a' on that node");
     }
 
     /** In one sentence, without the node. */

@@ -25,7 +25,7 @@ public record Submission(String user, String password, String topic, String key,
 
     public static Submission read(DataInputStream in) throws IOException {
         if (in.readInt() != FORMAT) {
-            throw new IOException("no request of this release");
+            throw new IOException("the request is not in this release's format");
         }
         return new Submission(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), value(in));
     }

@@ -62,11 +62,11 @@ class ConfigFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "[{name: d, id: 3}]                      | must have ids that grow",
+        "[{name: d, id: 3}]                      | must have increasing ids",
         "[{name: b, id: 4}]                      | must not repeat a name",
         "[{name: d}]                             | must have a name, an id",
         "[{name: D, id: 4}]                      | must start with a small letter",
-        "[{name: links, id: 4}]                  | is the folder of the relays",
+        "[{name: links, id: 4}]                  | is reserved for the relays' folder",
         "[{name: d, id: 4, address: 10.77.0.14}] | must have no address",
         "d                                       | must be a list",
     })
@@ -99,7 +99,7 @@ class ConfigFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "a: 10.77.0.11 | a: 10.77.0.300 | addresses.a = '10.77.0.300': must be an IPv4 address or a host name",
-            "a: 10.77.0.11 | a: 0.0.0.0 | addresses.a = '0.0.0.0': must be the one address",
+            "a: 10.77.0.11 | a: 0.0.0.0 | addresses.a = '0.0.0.0': must be the specific address",
             "a: 10.77.0.11 | a: 'fe80::1' | addresses.a = 'fe80::1': must be an IPv4 address or a host name",
             "a: 10.77.0.11 | a: a.holdfast | addresses.a = 'a.holdfast': must not end in .holdfast",
             "a: 10.77.0.11 | a: 10.77.0.13 | must not give two nodes the same address",
@@ -107,8 +107,8 @@ class ConfigFileTest {
             "a: 10.77.0.11, | '' | must name each of the nodes [a, b, c] and no other",
             "a: 10.77.0.11 | a: 10.77.0.11, d: 10.77.0.14 | must name each of the nodes [a, b, c] and no other",
             "addresses: {a: 10.77.0.11, b: b.example, c: 10.77.0.13} | addresses: here | addresses = 'here': must map every node",
-            "addresses: {a: 10.77.0.11, b: b.example, c: 10.77.0.13} | # | net is missing: must be one of 127.77 to 127.99, or addresses",
-            "profile: | \"net: '127.77'\\nprofile:\" | must be left out of a cluster that has a net",
+            "addresses: {a: 10.77.0.11, b: b.example, c: 10.77.0.13} | # | net is missing: must be one of 127.77 to 127.99, unless 'addresses' gives",
+            "profile: | \"net: '127.77'\\nprofile:\" | must be left out when 'net' is set",
     })
     void addressesThatCannotBeAreRefusedWithFieldValueAndRule(String good, String bad, String message) {
         String content = OWN_MACHINES.replace(good, bad.replace("\"", "").replace("\\n", "\n"));
@@ -208,7 +208,7 @@ class ConfigFileTest {
     @Test
     void nodesOfOneHostDoNotReplicateBySsh() {
         assertThatThrownBy(() -> read(GOOD + "replication: {transport: ssh, user: u}\n"))
-                .hasMessageContaining("replication.transport = 'ssh': must be tcp in a cluster that has a net");
+                .hasMessageContaining("replication.transport = 'ssh': must be tcp when 'net' is set");
     }
 
     @Test

@@ -72,7 +72,7 @@ class ReplicationKeyTest {
         assertThatThrownBy(() -> key.knownHostsLine(root.resolve("none")))
                 .hasMessage("there is no public key " + root.resolve("none"));
         Files.writeString(hostKey, "-----BEGIN OPENSSH PRIVATE KEY-----");
-        assertThatThrownBy(() -> key.knownHostsLine(hostKey)).hasMessageContaining("holds no public key");
+        assertThatThrownBy(() -> key.knownHostsLine(hostKey)).hasMessageContaining("contains no public key");
     }
 
     private static NodeConfig config(String... addresses) {

@@ -51,13 +51,13 @@ class HostsFileTest {
     @Test
     void aHostNameThatNobodyKnowsIsRefusedWithTheNode() {
         refused(addresses("alpha.example", "10.77.0.12", "typo.example"),
-                "addresses.c = 'typo.example': must have an IPv4 address");
+                "addresses.c = 'typo.example': must resolve to an IPv4 address");
     }
 
     @Test
     void aNameThatMeansThisMachineOnlyIsRefused() {
         refused(addresses("own.example", "10.77.0.12", "gamma.example"),
-                "addresses.a = 'own.example': is 127.0.1.1 on this machine, at which no other machine reaches it");
+                "addresses.a = 'own.example': resolves to 127.0.1.1 on this machine, which other machines cannot reach");
     }
 
     @Test

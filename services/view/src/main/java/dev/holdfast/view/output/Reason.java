@@ -12,7 +12,7 @@ public final class Reason {
     public static String of(Throwable failed) {
         return switch (failed) {
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
-            case AccessDeniedException denied -> denied.getFile() + " may not be read by this user: try it as root";
+            case AccessDeniedException denied -> denied.getFile() + " is not readable by this user. Try again as root";
             default -> failed.getMessage() == null ? failed.toString() : failed.getMessage();
         };
     }

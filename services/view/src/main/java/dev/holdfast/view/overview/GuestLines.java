@@ -89,7 +89,7 @@ public final class GuestLines {
     private static String replicas(Overview overview, GuestState guest) {
         return guest.replicas().entrySet().stream()
                 .map(replica -> replica.getKey() + " " + age(overview, replica.getValue())
-                        + (guest.spec().replication().isTarget(replica.getKey()) ? "" : " (no target)"))
+                        + (guest.spec().replication().isTarget(replica.getKey()) ? "" : " (not a target)"))
                 .collect(Collectors.joining(", "));
     }
 
@@ -122,7 +122,7 @@ public final class GuestLines {
         }
         boolean ignored = guest.requested() == RequestedState.IGNORED;
         if (guest.removing()) {
-            return ignored ? "left alone, forgotten once it has ended" : "being removed";
+            return ignored ? "left running; removed when it ends" : "being removed";
         }
         return ignored ? "ignored" : starting(overview, guest, failure);
     }

@@ -31,8 +31,8 @@ public final class OverviewReader {
     private static PresentState present(ClusterAccess access) {
         return new StateReader(access)
                 .read()
-                .orElseThrow(() -> Failure.noAnswer("the cluster has not decided anything yet: its quorum service is "
-                        + "still starting. Try again in a few seconds; the logs are in the node folders"));
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decisions yet: its quorum service is still "
+                        + "starting. Try again in a few seconds. The logs are in the node folders"));
     }
 
     /** @param withOutages whether to look up how long guests were away, which takes several reads of the log */

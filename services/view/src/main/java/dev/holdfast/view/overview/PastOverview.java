@@ -41,8 +41,8 @@ public record PastOverview(Overview overview, long entry, Instant at) {
         }
         if (last == null) {
             throw Failure.badInput("--at " + moment + ": " + (past.hasNext()
-                    ? "the journal that is kept begins at " + past.peek().recordedAt()
-                    : "the journal is empty, or no checkpoint of it is kept"));
+                    ? "the retained journal starts at " + past.peek().recordedAt()
+                    : "the journal is empty or has no retained checkpoint"));
         }
         Map<String, Outage> outages = new HashMap<>();
         receipts.all().forEach(receipt -> outages.put(receipt.guest(), new Outage(

@@ -25,8 +25,9 @@ final class ClosedMeanwhile {
                 .toList().stream()
                 .anyMatch(CompletableFuture::join);
         if (closed) {
-            throw Failure.noAnswer("cluster " + cluster.name() + " has access control now, and this cluster.yaml is older. Work as root on "
-                    + "a node, or get the new cluster.yaml, security/authority.pem and a password ('./holdfast security user add')");
+            throw Failure.noAnswer("cluster " + cluster.name()
+                    + " has access control now, and this cluster.yaml is outdated. Run the command as root on a node, or get "
+                    + "the new cluster.yaml, security/authority.pem and a password ('./holdfast security user add')");
         }
     }
 

@@ -202,8 +202,8 @@ public final class ClusterAccess implements AutoCloseable {
             return;
         }
         RegisteredSchemas registered = registeredSchemas().orElseThrow(() -> Failure.noAnswer(
-                "it does not stand on the log which schemas are in force: the first bring-up was not completed. './holdfast up' "
-                        + "takes it up again"));
+                "the log has no registered schemas, because the first start of the cluster did not finish. Run './holdfast "
+                        + "up' to finish it"));
         try {
             ids.learn(registered);
         } catch (IllegalArgumentException unusable) {
@@ -235,8 +235,8 @@ public final class ClusterAccess implements AutoCloseable {
             String found = admin.describeCluster(new DescribeClusterOptions().timeoutMs(NAMED_WITHIN_MS)).clusterId().get();
             if (!found.equals(cluster.clusterId())) {
                 throw Failure.noAnswer("the brokers at " + cluster.voters().stream().map(cluster::addressOf).toList()
-                        + " are of another cluster: their id is " + found + ", that of '" + cluster.name() + "' is "
-                        + cluster.clusterId() + ". Nothing was asked of them");
+                        + " belong to another cluster. Their cluster id is " + found + ", but the id of '" + cluster.name() + "' is "
+                        + cluster.clusterId() + ". No request was sent. Check the addresses in cluster.yaml");
             }
             isTheCluster = true;
         } catch (ExecutionException | KafkaException noAnswer) {

@@ -75,15 +75,17 @@ final class Login {
     private static Credentials.NameAndPassword user(ClusterSecrets secrets, Map<String, String> environment) {
         String user = environment.getOrDefault(USER, ClusterSecrets.OPERATOR).toLowerCase(Locale.ROOT);
         if (!user.matches("[a-z][a-z0-9-]*")) {
-            throw Failure.badInput(USER + " '" + user + "': must be small letters, digits and dashes");
+            throw Failure.badInput(USER + " '" + user + "': must contain only lower-case letters, digits and dashes, and "
+                    + "start with a letter");
         }
         Path password = environment.containsKey(PASSWORD_FILE)
                 ? Path.of(environment.get(PASSWORD_FILE))
                 : secrets.passwordOf(user);
         if (!Files.isReadable(password)) {
-            throw Failure.badInput("the password of " + user + " is not in " + password + ". This cluster asks everybody who "
-                    + "they are: copy that file from where the cluster was made, or name yours in " + PASSWORD_FILE
-                    + " and your name in " + USER);
+            throw Failure.badInput("cannot read the password of " + user + " from " + password
+                    + ". This cluster requires a login. Copy that file from the machine where the cluster was created, or "
+                    + "set your password file in " + PASSWORD_FILE
+                    + " and your user name in " + USER);
         }
         requireAuthority(secrets);
         return new Credentials.NameAndPassword(user, password, secrets.authority());
@@ -92,8 +94,9 @@ final class Login {
     /** @throws Failure if there is none, or it has expired */
     private static Credentials administrator(ClusterSecrets secrets) {
         Credentials found = secrets.administrator().orElseThrow(() -> Failure.badInput(
-                "only the administrator may do this, and " + secrets.folder()
-                        + " holds no certificate of one: do it as root on a voter, or in the folder in which the cluster was made"));
+                "only the administrator may do this, but " + secrets.folder()
+                        + " has no administrator certificate. Run the command as root on a voter, or in the folder where the "
+                        + "cluster was created"));
         requireAuthority(secrets);
         if (found instanceof Credentials.Certificate certificate) {
             requireValid(certificate.identity());
@@ -103,8 +106,8 @@ final class Login {
 
     private static void requireAuthority(ClusterSecrets secrets) {
         if (!Files.isReadable(secrets.authority())) {
-            throw Failure.badInput(secrets.authority() + " cannot be read: it says which brokers to trust. Copy it from where "
-                    + "the cluster was made");
+            throw Failure.badInput(secrets.authority() + " cannot be read. It is needed to verify the brokers. Copy it from "
+                    + "the machine where the cluster was created");
         }
     }
 
@@ -116,7 +119,7 @@ final class Login {
                 throw Failure.badInput("the certificate of " + certificate.getSubjectX500Principal().getName()
                         + " expired at " + end + ", and the clock of this machine shows "
                         + Instant.now().truncatedTo(ChronoUnit.SECONDS)
-                        + ": if that is right, './holdfast security renew' makes a new one; if not, set the clock");
+                        + ". If the clock is right, run './holdfast security renew'. If not, set the clock");
             }
         } catch (IOException unusable) {
             throw Failure.badInput(unusable.getMessage());

@@ -29,7 +29,7 @@ public record Notice(String name, String says, String advice) {
             notices.add(new Notice(
                     "restart", "a restart is due on " + String.join(", ", due) + ": Holdfast, Java or a library was updated",
                     (config.reach() instanceof Addresses ? "'systemctl restart holdfast@NODE'" : "'node stop' and 'node start'")
-                            + ", one node at a time, each when all is well"));
+                            + " on one node at a time. Before each, check that 'status' says all is well"));
         }
         return notices;
     }

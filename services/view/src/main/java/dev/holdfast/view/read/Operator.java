@@ -104,15 +104,16 @@ public final class Operator {
         try (Timeline events = Timeline.fromNow(access)) {
             boolean isPlain = isCarried(new GuestSpecChange(id, who, why, declared.at(), spec));
             if (isPlain && !isCarried(declared)) {
-                throw Failure.failed("a guest " + spec.name() + " was removed here and its newest data is on " + earlier.node()
-                        + ", but the cluster still writes as the release before did and cannot hand it to the new one. When all"
-                        + " nodes run this release: './holdfast schemas register', then add it again. To begin with an empty"
-                        + " volume instead, add --fresh");
+                throw Failure.failed("an earlier guest named " + spec.name() + " was removed, and its newest data is on " + earlier.node()
+                        + ". The cluster still uses the previous release's schemas, so the new guest cannot take over that "
+                        + "data. When all nodes run this release, run './holdfast schemas register' and add the guest again. "
+                        + "To start with an empty volume instead, add --fresh");
             }
             if (!isPlain) {
-                throw Failure.failed("the specification uses what is new in this release (user, group, memory, cpus, machine, "
-                        + "replication.targets, or a probe of kind command or agent), and the cluster still writes as the release "
-                        + "before did. When all nodes run this release: './holdfast schemas register', then add it again");
+                throw Failure.failed("the specification uses a feature of this release (user, group, memory, cpus, machine, "
+                        + "replication.targets, or a probe of kind command or agent), but the cluster still uses the "
+                        + "previous release's schemas. When all nodes run this release, run './holdfast schemas register' "
+                        + "and add the guest again");
             }
             write(command(id, new OperatorCommand.DeclareGuest(spec.name())));
             Position written = write(record(TopicCatalogue.GUEST_SPECS, spec.name(), declared));
@@ -158,7 +159,7 @@ public final class Operator {
             case Outcome.Written(long offset) -> offset;
             case Outcome.Refused(String reason) -> throw Failure.failed("not written: " + reason);
             case Outcome.Unknown(String reason) -> throw Failure.noAnswer(
-                    "not written as far as is known: no voter took the request at port " + Ports.REQUESTS + " (" + reason + ")");
+                    "the request may not have been written: no voter confirmed it on port " + Ports.REQUESTS + " (" + reason + ")");
         };
     }
 
@@ -171,11 +172,11 @@ public final class Operator {
                 throw Failure.failed("not written: the brokers do not let " + access.user() + " write to " + record.topic()
                         + " (" + reason + ")");
             });
-            throw Failure.noAnswer("not written to " + record.topic() + " as far as is known (" + cause.getMessage()
-                    + "): there is no quorum, or this machine is cut off. './holdfast doctor' shows which nodes answer");
+            throw Failure.noAnswer("the request may not have been written to " + record.topic() + " (" + cause.getMessage()
+                    + "). The cluster has no quorum, or this machine is cut off. Run './holdfast doctor' to see which nodes answer");
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted; whether the request was written is unknown");
+            throw Failure.failed("interrupted. The request may or may not have been written");
         }
     }
 
@@ -221,8 +222,8 @@ public final class Operator {
             }
         }
         throw Failure.noAnswer("written as " + written.topic() + "@" + written.offset() + ", but not answered within "
-                + patience.toSeconds() + " s: it stands on the log and will be answered once the cluster decides again. "
-                + "'./holdfast status' shows why it does not, './holdfast events --follow' the answer");
+                + patience.toSeconds() + " s. The request stays on the log, and the cluster answers it when it makes "
+                + "decisions again. Run './holdfast status' to see the cause, or './holdfast events --follow' to wait for the answer");
     }
 
     /**

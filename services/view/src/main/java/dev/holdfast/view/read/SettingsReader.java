@@ -28,8 +28,7 @@ public final class SettingsReader {
         return new StateReader(access).read()
                 .map(PresentState::state)
                 .filter(state -> state.settings() != null)
-                .orElseThrow(() -> Failure.noAnswer("no settings are in force yet: the cluster is still starting. Try "
-                        + "again in a few seconds"));
+                .orElseThrow(() -> Failure.noAnswer("the cluster is still starting and has no settings yet. Try again in a few seconds"));
     }
 
     /** When that version was asked for, by the broker's wall clock; empty if its record is no longer there. */

@@ -120,7 +120,7 @@ public final class TopicTail implements AutoCloseable {
         while (asked(() -> consumer.position(partition)) < end) {
             poll(POLL).stream().filter(received -> received.origin().offset() < end).forEach(read::add);
             if (System.nanoTime() - begun > SILENCE_IS_NO_ANSWER.toNanos()) {
-                throw noAnswer("it was not read up to " + partition.topic() + "@" + last + " within "
+                throw noAnswer("could not read up to " + partition.topic() + "@" + last + " within "
                         + SILENCE_IS_NO_ANSWER.toSeconds() + " s");
             }
         }
@@ -184,8 +184,8 @@ public final class TopicTail implements AutoCloseable {
     }
 
     private Failure noAnswer(String detail) {
-        return Failure.noAnswer("the log does not answer: " + missing.get().awaited().orElse("more than half of the nodes are "
-                + "on, and still starting or unable to reach each other (" + detail + "). './holdfast doctor' looks them over"));
+        return Failure.noAnswer("the log does not answer: " + missing.get().awaited().orElse("a majority of nodes is on, but "
+                + "they are still starting or cannot reach each other (" + detail + "). Run './holdfast doctor' to check them"));
     }
 
     @Override
