@@ -41,9 +41,14 @@ final class DemoRun {
 
     /** The command line in a process of its own. */
     static List<String> holdfast(String... arguments) {
+        return holdfast(DISTRIBUTION, arguments);
+    }
+
+    /** The same from another folder of libraries. */
+    static List<String> holdfast(Path libraries, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED", "-cp", DISTRIBUTION + "/*", "dev.holdfast.cli.Main"));
+                "--enable-native-access=ALL-UNNAMED", "-cp", libraries + "/*", "dev.holdfast.cli.Main"));
         command.addAll(List.of(arguments));
         return command;
     }

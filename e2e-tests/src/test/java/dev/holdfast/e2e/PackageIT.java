@@ -18,6 +18,7 @@ class PackageIT {
 
     private static final Path PACKAGE = Path.of("..", "infra", "debian", "target", "holdfast.deb");
     private static final Path WITH_RUNTIME = PACKAGE.resolveSibling("holdfast_amd64.deb");
+    private static final Path LABORATORY = PACKAGE.resolveSibling("holdfast-lab.deb");
     private static final String DATA = "/var/lib/holdfast/try";
 
     private String container;
@@ -29,6 +30,7 @@ class PackageIT {
         run("docker", "run", "-d", "--init", "--name", container, NeedsDocker.Condition.base(), "sleep", "900");
         run("docker", "cp", PACKAGE.toAbsolutePath().normalize().toString(), container + ":/tmp/holdfast.deb");
         run("docker", "cp", WITH_RUNTIME.toAbsolutePath().normalize().toString(), container + ":/tmp/holdfast_amd64.deb");
+        run("docker", "cp", LABORATORY.toAbsolutePath().normalize().toString(), container + ":/tmp/holdfast-lab.deb");
     }
 
     @AfterEach
@@ -52,17 +54,29 @@ class PackageIT {
         assertThat(in("dpkg", "-s", "holdfast")).contains("Architecture: amd64", "/etc/needrestart/conf.d/holdfast.conf");
         assertThat(in("stat", "-c", "%a", "/var/lib/holdfast")).as("an upgrade closes no way to guests' data").contains("711");
 
+        assertThat(in("dpkg", "-L", "holdfast"))
+                .contains("/usr/share/man/man1/holdfast-guest-add.1.gz", "/usr/share/bash-completion/completions/holdfast",
+                        "/usr/share/doc/holdfast/getting-started.md", "/usr/share/doc/holdfast/architecture.svg")
+                .doesNotContain("holdfast-lab-", "holdfast-simulator");
+        assertThat(in("sh", "-c", "holdfast demo --profile fast; test $? = 2")).contains("apt install ./holdfast-lab.deb");
+
         in("holdfast", "up", "--data", DATA, "--profile", "fast", "--timeout", "4m");
         assertThat(in("holdfast", "status", "--data", DATA)).contains("3 of 3 voters live").doesNotContain("restart is due");
         // Runtime and libraries are replaced under the nodes, which then start a guest.
         in("dpkg", "-i", "/tmp/holdfast_amd64.deb");
         in("holdfast", "guest", "add", "--data", DATA, "/usr/share/doc/holdfast/examples/web-server.yaml");
+        in("holdfast", "guest", "add", "--data", DATA, "/usr/share/doc/holdfast/examples/guest.yaml");
         in("timeout", "180", "sh", "-c", "until grep -qs 'GET / ' " + DATA + "/*/logs/guest-files.log; do sleep 0.2; done");
         in("timeout", "180", "sh", "-c", "until holdfast status --data " + DATA + " | grep 'restart is due'; do :; done");
+        in("timeout", "180", "sh", "-c", "until holdfast guest list -o json --data " + DATA
+                + " | grep '\"guest\":\"shop-db\"' | grep '\"answering\":true'; do :; done");
         assertThat(in("holdfast", "node", "drain", "--data", DATA, "c")).contains("c may be stopped");
         in("holdfast", "down", "--data", DATA);
 
-        in("dpkg", "-r", "--force-depends", "holdfast");
+        in("dpkg", "-i", "/tmp/holdfast-lab.deb");
+        assertThat(in("holdfast", "scenario", "list")).contains("owner-pulled");
+
+        in("dpkg", "-r", "--force-depends", "holdfast-lab", "holdfast");
         in("test", "!", "-e", "/usr/lib/holdfast");
         in("test", "-e", DATA + "/cluster.yaml");
     }

@@ -18,12 +18,12 @@ class GeneratedManualTest {
     @Test
     void theCommandReferenceSaysWhatTheHelpSays() throws IOException {
         String generated = CommandReference.of(CommandHelp.of(Holdfast.commandLine()));
-        if (Boolean.getBoolean("holdfast.update")) {
+        if ("docs".equals(System.getProperty("generate"))) {
             Files.writeString(REFERENCE, generated);
         }
 
         assertThat(generated).contains("## holdfast guest add\n", "`--replace`", "## holdfast demo\n");
-        assertThat(REFERENCE).as("run this test with -Dholdfast.update=true").hasContent(generated);
+        assertThat(REFERENCE).as("run this test with -Dgenerate=docs").hasContent(generated);
     }
 
     @Test
