@@ -15,6 +15,7 @@ import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -25,24 +26,24 @@ import picocli.CommandLine.Spec;
         name = "./holdfast",
         versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Keeps guests running on a cluster of nodes whose only clock is its log.",
+        description = "Keep guests running on a cluster, and restart them elsewhere if a node fails.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast up                         start three nodes, or the cluster that is in the folder",
-            "  ./holdfast create clinic              make a cluster of this machine and two others",
-            "  ./holdfast guest add db.yaml          have a guest kept running",
-            "  ./holdfast status                     what runs where, and why not",
-            "  ./holdfast replicas                   where its copies are, and how old",
-            "  ./holdfast doctor                     what is not as it should be",
-            "  ./holdfast node kill a                pull the plug of node a",
-            "  ./holdfast events --follow            watch what the cluster decides",
+            "  ./holdfast up                         start the cluster in the folder, or a new one with three nodes",
+            "  ./holdfast create clinic              create a cluster of this machine and two others",
+            "  ./holdfast guest add db.yaml          add a guest and keep it running",
+            "  ./holdfast status                     show nodes, guests and problems",
+            "  ./holdfast replicas                   show the replicas and their age",
+            "  ./holdfast doctor                     check the cluster for problems",
+            "  ./holdfast node kill a                simulate a power failure of node a",
+            "  ./holdfast events --follow            watch the cluster's decisions",
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:refused by the cluster, or failed",
-            "2:wrong command line, file or name; nothing was changed",
-            "3:no cluster, none that answers, or no quorum",
+            "2:invalid command line, file or name; nothing was changed",
+            "3:no cluster found, no answer, or no quorum",
         })
 public final class Holdfast implements Runnable, Root {
 
@@ -66,7 +67,7 @@ public final class Holdfast implements Runnable, Root {
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
             defaultValue = "text",
-            description = "text for people, json (one object per line) or tsv for scripts. Default: ${DEFAULT-VALUE}")
+            description = "Output format: text, json (one object per line) or tsv. Default: ${DEFAULT-VALUE}")
     private OutputFormat format = OutputFormat.TEXT;
 
     @Option(
@@ -152,7 +153,10 @@ public final class Holdfast implements Runnable, Root {
 
     private static void addShort(CommandLine line, String name, String group, String verb) {
         CommandLine shorter = new CommandLine(line.getSubcommands().get(group).getSubcommands().get(verb).getCommand().getClass());
-        shorter.getCommandSpec().usageMessage().description("Short for '" + group + " " + verb + "'.");
+        String full = group + " " + verb;
+        UsageMessageSpec help = shorter.getCommandSpec().usageMessage();
+        help.description(help.description()[0], "Short for '" + full + "'.");
+        help.footer(Arrays.stream(help.footer()).map(example -> example.replace(full, name)).toArray(String[]::new));
         line.addSubcommand(name, shorter);
     }
 
@@ -172,7 +176,7 @@ public final class Holdfast implements Runnable, Root {
         line.getErr().println("holdfast: " + switch (failed) {
             case Failure expected -> Wording.here(expected.getMessage());
             case UncheckedIOException unreadable -> unreadable.getMessage() + ": " + Reason.of(unreadable.getCause());
-            default -> "unexpected error: " + failed + (isDebugged ? "" : ". With " + DEBUG + "=1 it says where, for a report");
+            default -> "unexpected error: " + failed + (isDebugged ? "" : ". For a bug report, repeat with " + DEBUG + "=1");
         });
         if (isDebugged) {
             failed.printStackTrace(line.getErr());

@@ -124,7 +124,7 @@ class HoldfastTest {
         assertThat(run("down")).isEqualTo(ExitCode.OK);
         assertThat(run("node kill b")).isEqualTo(ExitCode.OK);
         assertThat(run("node stop b")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString().lines()).containsExactly("Nothing was running.", "b: off already.", "b: off already.");
+        assertThat(out.toString().lines()).containsExactly("Nothing was running.", "b: already off.", "b: already off.");
     }
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class HoldfastTest {
         makeCluster();
 
         assertThat(run(arguments)).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains("which is fixed");
+        assertThat(err.toString()).contains("'up' cannot change that");
     }
 
     @Test
@@ -165,7 +165,7 @@ class HoldfastTest {
         assertThat(run("-o json guest add " + EXAMPLE + " --check")).isEqualTo(ExitCode.OK);
         assertThat(out.toString().lines())
                 .containsExactly(
-                        EXAMPLE + ": fine, guest shop-db.",
+                        EXAMPLE + ": valid, guest shop-db.",
                         "{\"file\":\"" + EXAMPLE + "\",\"guest\":\"shop-db\",\"valid\":true}");
     }
 
@@ -227,7 +227,7 @@ class HoldfastTest {
     @CsvSource(delimiter = '|', value = {
         "init                                                             | Missing required option: '--address",
         "init --address a                                                 | must be NODE=ADDRESS",
-        "init --address a=10.0.0.1 --address a=10.0.0.2                   | the node has an address already",
+        "init --address a=10.0.0.1 --address a=10.0.0.2                   | the node already has an address",
         "init --address a=10.0.0.1 --address b=10.0.0.2                   | must list 3, 5 or 7",
         "init --address a=10.0.0.1 --address b=10.0.0.2 --address c=c,c   | addresses.c = 'c,c'",
     })
@@ -244,7 +244,7 @@ class HoldfastTest {
         run(INIT);
 
         assertThat(run(arguments)).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains("works only on a cluster of one host", "./holdfast node run");
+        assertThat(err.toString()).contains("works only on a single-host cluster", "./holdfast node run");
     }
 
     @Test
@@ -252,7 +252,7 @@ class HoldfastTest {
         run(INIT);
 
         assertThat(run("node stop " + data.resolve("a"))).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("a: off already.");
+        assertThat(out.toString()).contains("a: already off.");
     }
 
     @ParameterizedTest
@@ -287,7 +287,7 @@ class HoldfastTest {
         run(INIT);
 
         assertThat(run("node replace a")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains(data.resolve("a") + " is there", "move it away first");
+        assertThat(err.toString()).contains(data.resolve("a") + " already exists", "Move it away");
     }
 
     @Test

@@ -9,28 +9,39 @@ import picocli.CommandLine.Command;
 /** Replaces the certificate authority. */
 @Command(
         name = "authority",
-        description = "Replace the cluster's certificate authority while everything runs.",
+        description = "Replace the cluster's certificate authority without downtime.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast security authority renew",
+            "  ./holdfast security authority retire",
+        },
         subcommands = {SecurityAuthority.Renew.class, SecurityAuthority.Retire.class})
 final class SecurityAuthority extends Group {
 
     @Command(
             name = "renew",
             description = {
-                "Make a new authority in this folder and have all nodes use it.",
-                "The old one stays trusted until it is retired. Computers that are no nodes need the new authority.pem at once."
-            })
+                "Create a new certificate authority in this folder and switch all nodes to it.",
+                "The old authority stays trusted until you retire it. Computers that are not nodes need the new authority.pem at once.",
+            },
+            footerHeading = "%nExamples:%n",
+            footer = "  ./holdfast security authority renew")
     static final class Renew extends AccessVerb {
 
         @Override
         void change(AccessLog log) {
             new AuthorityRenewal(log).renew();
-            screen().result("The nodes use a new authority. Next: copy " + secrets().authority() + " to every computer that is no "
-                    + "node, make new certificates for programs, then: ./holdfast security authority retire",
+            screen().result("The nodes use a new authority. Next: copy " + secrets().authority() + " to every computer that is not a "
+                    + "node, create new certificates for programs, then: ./holdfast security authority retire",
                     Fields.of("authority", secrets().authority().toString()));
         }
     }
 
-    @Command(name = "retire", description = "Refuse all certificates of the old authority, and end their connections.")
+    @Command(
+            name = "retire",
+            description = "Refuse all certificates of the old authority and close their connections.",
+            footerHeading = "%nExamples:%n",
+            footer = "  ./holdfast security authority retire")
     static final class Retire extends AccessVerb {
 
         @Override

@@ -19,24 +19,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "certificate",
         description = {
-            "Make a certificate by which a program is known as operator or auditor, at port 19092 of the brokers.",
-            "For programs that cannot use the password, such as those on librdkafka before 2.6.1, whose SCRAM brokers refuse."
+            "Create a client certificate for the user operator or auditor.",
+            "A program uses it on port 19092 of the brokers. It is for programs that cannot use the password. "
+                    + "For example, the brokers refuse the SCRAM login of librdkafka before 2.6.1.",
         },
-        footerHeading = "%nExample:%n",
+        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security certificate auditor --file dashboard.pem --days 365")
 final class SecurityCertificate extends Verb {
 
     @Parameters(paramLabel = "USER", description = "operator or auditor.")
     private String user;
 
-    @Option(names = "--file", paramLabel = "FILE", required = true, description = "Where key and certificate are written (PEM).")
+    @Option(names = "--file", paramLabel = "FILE", required = true, description = "File for the key and the certificate (PEM).")
     private Path file;
 
     @Option(
             names = "--days",
             paramLabel = "N",
             defaultValue = "90",
-            description = "For how many days it is valid. 'security revoke' ends it sooner. Default: ${DEFAULT-VALUE}")
+            description = "Days until it expires. 'security revoke' ends it sooner. Default: ${DEFAULT-VALUE}")
     private int days;
 
     @Override
@@ -44,18 +45,18 @@ final class SecurityCertificate extends Verb {
         ClusterConfig config = SecurityList.secureConfig(config(), data());
         SecurityPassword.requireUser(user);
         if (Files.exists(file)) {
-            throw Failure.badInput("--file " + file + ": is there already; name another, or move it away");
+            throw Failure.badInput("--file " + file + ": the file already exists. Choose another name, or move it away");
         }
         Duration valid = SecurityRenew.validFor(days);
         ClusterSecrets secrets = new ClusterFolder(data()).secrets();
         try {
             secrets.issueUser(config, user, file, valid);
         } catch (IOException failed) {
-            throw Failure.failed("no certificate was made: " + failed.getMessage()
-                    + ". It is made in the folder in which the cluster was made", failed);
+            throw Failure.failed("cannot create the certificate: " + failed.getMessage()
+                    + ". Run this in the folder where the cluster was created", failed);
         }
         screen().result(
-                "Key and certificate of " + user + " are in " + file + "; whom to trust is in " + secrets.authority(),
+                "Key and certificate of " + user + " are in " + file + ". The authority to trust is in " + secrets.authority(),
                 Fields.of("user", user).and("file", file.toString()).and("authority", secrets.authority().toString())
                         .and("days", days));
         return ExitCode.OK;

@@ -9,8 +9,13 @@ import picocli.CommandLine.Command;
         name = "security",
         description = {
             "Turn access control on, and manage people, certificates and passwords.",
-            "Commands ask its brokers as 'operator', with the password in security/operator.password beside cluster.yaml; "
-                    + "HOLDFAST_USER and HOLDFAST_PASSWORD_FILE name another user and file."
+            "Commands log in to the brokers as 'operator', with the password in security/operator.password next to cluster.yaml. "
+                    + "Set HOLDFAST_USER and HOLDFAST_PASSWORD_FILE to use another user and file.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast security enable",
+            "  ./holdfast security user add nightshift --role operate",
         },
         subcommands = {SecurityEnable.class, SecurityList.class, SecurityRenew.class, SecurityPassword.class, SecurityCertificate.class,
             SecurityUser.class, SecurityRevoke.class, SecurityAuthority.class, SecurityLifetime.class})

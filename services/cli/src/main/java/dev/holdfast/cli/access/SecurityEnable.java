@@ -28,14 +28,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "enable",
         description = {
-            "Turn access control on in a cluster that was made without.",
-            "All nodes and guests restart once, and keep their data. For a cluster of machines it prints a 'join' line to run on each "
-                    + "other machine. If it is interrupted, run it again.",
-            "A cluster that has access control gets the rules of this release, without a restart."
-        })
+            "Turn on access control in an existing cluster.",
+            "All nodes and guests restart once and keep their data. On a cluster of machines, the command prints a 'join' line to run on "
+                    + "each other machine. If it is interrupted, run it again.",
+            "A cluster that already has access control gets the rules of this release, without a restart.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast security enable")
 final class SecurityEnable extends SetupVerb {
 
-    @Option(names = "--heap", paramLabel = "SIZE", description = "On one host: largest heap of each node, as for 'up'. Default: 256m")
+    @Option(names = "--heap", paramLabel = "SIZE",
+            description = "Single-host cluster only: maximum heap of each node, as for 'up'. Default: 256m")
     private String heap;
 
     @Override
@@ -59,7 +62,7 @@ final class SecurityEnable extends SetupVerb {
 
     private void close(ClusterConfig config, ClusterFolder folder, Lobby lobby) {
         if (heap != null && config.reach() instanceof Addresses) {
-            throw Failure.badInput("--heap " + heap + ": the nodes have machines of their own, and keep their heap. Leave the option out");
+            throw Failure.badInput("--heap " + heap + ": the nodes run on separate machines and keep their heap. Leave the option out");
         }
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             Nodes nodes = switch (config.reach()) {
@@ -73,7 +76,8 @@ final class SecurityEnable extends SetupVerb {
     private void tighten(ClusterFolder folder, Lobby lobby) {
         try (ClusterAccess access = administratorAccess()) {
             if (!new SettingsReader(access).inForce().areRecordsSigned()) {
-                throw Failure.failed("closing is not complete. Run './holdfast security enable' on the machine where it was begun");
+                throw Failure.failed("access control is only partly enabled. Run './holdfast security enable' again on the machine where "
+                        + "you started it");
             }
             Tightening.apply(access, folder, config(), lobby::say);
         }

@@ -15,8 +15,11 @@ import picocli.CommandLine.Parameters;
 /** Sets how long the nodes' certificates last. */
 @Command(
         name = "lifetime",
-        description = "Set how long the certificates last that nodes make themselves. They renew them after half of that.",
-        footerHeading = "%nExample:%n",
+        description = {
+            "Set the lifetime of the certificates that nodes issue for themselves.",
+            "Nodes renew their certificates after half of the lifetime.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security lifetime 90d")
 final class SecurityLifetime extends AccessVerb {
 
@@ -24,7 +27,8 @@ final class SecurityLifetime extends AccessVerb {
     private static final Duration LONGEST = Duration.ofDays(7300);
     private static final Pattern DAYS = Pattern.compile("(\\d{1,9}) ?d");
 
-    @Parameters(paramLabel = "DURATION", description = "From 1m to 7300d; 730d at first. Far more than clocks may differ.")
+    @Parameters(paramLabel = "DURATION",
+            description = "From 1m to 7300d; initially 730d. Choose far more than the clocks of the machines can differ.")
     private String typed;
 
     @Override
@@ -35,6 +39,6 @@ final class SecurityLifetime extends AccessVerb {
                 .filter(asked -> asked.compareTo(SHORTEST) >= 0 && asked.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> Failure.badInput("DURATION '" + typed + "': must be from 1m to 7300d, for example 12h or 90d"));
         log.change("certificates last " + text, list -> list.withLifetime(lifetime));
-        screen().result("Certificates that nodes make themselves last " + text + ".", Fields.of("seconds", lifetime.toSeconds()));
+        screen().result("Node certificates now last " + text + ".", Fields.of("seconds", lifetime.toSeconds()));
     }
 }

@@ -27,10 +27,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description = {
-            "List the certificates that are in this folder, and until when they are valid.",
-            "Those of nodes on machines of their own are listed there: './holdfast security list' in a folder with their "
-                    + "cluster.yaml."
-        })
+            "List the certificates in this folder and when they expire.",
+            "For a node on another machine, run './holdfast security list' there, in a folder with the cluster.yaml.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast security list")
 final class SecurityList extends Verb {
 
     /** Below this a certificate should be renewed. */
@@ -91,8 +92,8 @@ final class SecurityList extends Verb {
     /** @throws Failure if the cluster was made without access control */
     static ClusterConfig secureConfig(ClusterConfig config, Path data) {
         if (!config.secure()) {
-            throw Failure.badInput("the cluster in " + data + " was made without access control: it has no certificates and no "
-                    + "passwords. './holdfast up --secure' makes one with it");
+            throw Failure.badInput("the cluster in " + data + " has no access control, so it has no certificates or passwords. "
+                    + "Turn it on with './holdfast security enable'");
         }
         return config;
     }

@@ -18,10 +18,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "password",
         description = {
-            "Give a user a new password, at once and without a restart of anything.",
-            "It is drawn at random and written to security/USER.password in this folder, and shown nowhere. Connections with "
-                    + "the old password end within 30 s."
-        })
+            "Give a user a new random password, without a restart.",
+            "The password is written to security/USER.password in this folder and is not shown. "
+                    + "Connections that use the old password close within 30 s.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast security password operator")
 final class SecurityPassword extends Verb {
 
     @Parameters(paramLabel = "USER", description = "A person's name, operator or auditor.")

@@ -21,27 +21,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "renew",
         description = {
-            "Make new keys and certificates for the services of nodes, and for the administrator if no node is named.",
-            "Nodes on this host use them from their next connection on, without a restart. For a node on a machine of its own "
-                    + "the files are made here: copy them into the folder 'security' of that node, one rename each."
+            "Create new keys and certificates for nodes and the administrator.",
+            "Nodes on this host use them for their next connection, without a restart. For a node on another machine, the files are "
+                    + "created here. Copy each into that node's 'security' folder under a temporary name, then rename it.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast security renew             of all nodes and the administrator",
+            "  ./holdfast security renew   all nodes and the administrator",
             "  ./holdfast security renew b --days 30",
         })
 final class SecurityRenew extends Verb {
 
     private static final int MOST_DAYS = 7300;
 
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Only of these. Default: all, and the administrator.")
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Renew only these nodes. Default: all nodes and the administrator")
     private List<String> nodes = List.of();
 
     @Option(
             names = "--days",
             paramLabel = "N",
             defaultValue = "730",
-            description = "For how many days they are valid, 1 to 7300. Default: ${DEFAULT-VALUE}")
+            description = "Days until they expire, 1 to 7300. Default: ${DEFAULT-VALUE}")
     private int days;
 
     @Override
@@ -62,8 +62,8 @@ final class SecurityRenew extends Verb {
                 files.add(folder.secrets().folder().toString());
             }
         } catch (IOException failed) {
-            throw Failure.failed("no certificates were made: " + failed.getMessage()
-                    + ". They are made in the folder in which the cluster was made", failed);
+            throw Failure.failed("cannot create the certificates: " + failed.getMessage()
+                    + ". Run this in the folder where the cluster was created", failed);
         }
         screen().result(
                 "New certificates for " + String.join(", ", of) + (nodes.isEmpty() ? " and the administrator" : "") + "."

@@ -21,11 +21,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revoke",
         description = {
-            "Refuse a certificate, or a node's machine, for good. Its open connections end.",
-            "A machine that was shut out comes back only as a new one, by 'node replace'."
+            "Revoke a certificate, or all certificates of a node's machine.",
+            "This is permanent and closes their open connections. A revoked machine can return only as a new one, with 'node replace'.",
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  ./holdfast security revoke dashboard.pem", "  ./holdfast security revoke --node b       b was stolen"})
+        footer = {
+            "  ./holdfast security revoke dashboard.pem",
+            "  ./holdfast security revoke --node b   the machine of b was stolen",
+        })
 final class SecurityRevoke extends AccessVerb {
 
     @Parameters(
@@ -34,13 +37,13 @@ final class SecurityRevoke extends AccessVerb {
             description = "The certificate, or its serial number as 'security list' shows it.")
     private String certificate;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Every certificate of this node's machine.")
+    @Option(names = "--node", paramLabel = "NODE", description = "Revoke every certificate of this node's machine.")
     private String node;
 
     @Override
     void change(AccessLog log) {
         if ((certificate == null) == (node == null)) {
-            throw Failure.badInput("name a certificate (FILE or SERIAL) or --node NODE, and only one of them");
+            throw Failure.badInput("give either a certificate (FILE or SERIAL) or --node NODE");
         }
         if (node != null) {
             ShutOut shutOut = new ShutOut(log);
@@ -59,11 +62,11 @@ final class SecurityRevoke extends AccessVerb {
     private BigInteger serial() throws IOException {
         BigInteger serial = named();
         if (Authority.certificates(secrets().authority()).stream().anyMatch(each -> each.getSerialNumber().equals(serial))) {
-            throw Failure.badInput(certificate + " is the authority: './holdfast security authority renew' replaces it");
+            throw Failure.badInput(certificate + " is the certificate authority. Replace it with './holdfast security authority renew'");
         }
         Path own = secrets().administratorIdentity();
         if (Files.exists(own) && Authority.certificate(own).getSerialNumber().equals(serial)) {
-            throw Failure.badInput(certificate + " is the administrator's certificate in this folder: make a new one with "
+            throw Failure.badInput(certificate + " is the administrator's certificate in this folder. Create a new one with "
                     + "'./holdfast security renew', then revoke " + serial.toString(16));
         }
         return serial;
@@ -73,15 +76,16 @@ final class SecurityRevoke extends AccessVerb {
         if (Files.isRegularFile(Path.of(certificate))) {
             X509Certificate read = Authority.certificate(Path.of(certificate));
             NodeCertificate.of(read).ifPresent(ofNode -> {
-                throw Failure.badInput(certificate + " is of node " + ofNode.node() + ", which makes itself new ones. To shut its "
-                        + "machine out: --node " + ofNode.node());
+                throw Failure.badInput(certificate + " belongs to node " + ofNode.node() + ", which issues its own certificates. "
+                        + "To revoke all of them, use --node " + ofNode.node());
             });
             return read.getSerialNumber();
         }
         // As OpenSSL prints it, too. Ours have 120 random bits.
         String digits = certificate.replaceFirst("(?i)^(serial=|0x)", "").replaceAll("[:\\s]", "");
         if (!digits.matches("\\p{XDigit}{20,32}")) {
-            throw Failure.badInput("'" + certificate + "': is no file, and no serial number as './holdfast security list' shows them");
+            throw Failure.badInput("'" + certificate + "' is not a file or a serial number. "
+                    + "List the serial numbers with './holdfast security list'");
         }
         return new BigInteger(digits, 16);
     }

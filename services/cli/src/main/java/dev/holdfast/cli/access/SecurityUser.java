@@ -25,14 +25,19 @@ import picocli.CommandLine.Parameters;
         name = "user",
         description = {
             "Add, list and remove people, and set their roles.",
-            "look: read everything. operate: also start, stop and move guests. administrate: also say what runs and as whom."
+            "look: read everything. operate: also start, stop and move guests. administrate: also define what runs and under which "
+                    + "account.",
         },
-        footerHeading = "%nExample:%n",
+        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security user add nightshift --role operate",
         subcommands = {SecurityUser.Add.class, SecurityUser.Show.class, SecurityUser.SetRole.class, SecurityUser.Remove.class})
 final class SecurityUser extends Group {
 
-    @Command(name = "add", description = "Add a person, with a password that is drawn at random.")
+    @Command(
+            name = "add",
+            description = "Add a person with a random password.",
+            footerHeading = "%nExamples:%n",
+            footer = "  ./holdfast security user add nightshift --role operate")
     static final class Add extends AccessVerb {
 
         @Parameters(paramLabel = "USER", description = "Letters, digits and dashes.")
@@ -46,7 +51,7 @@ final class SecurityUser extends Group {
             String name = People.nameOf(user);
             new People(log).add(name, role);
             screen().result("""
-                    %s has the role %s. Next: put these on their computer, and delete the password here.
+                    %s has the role %s. Next: copy these files to their computer, and delete the password here.
                       %s  as FOLDER/cluster.yaml
                       %s  in FOLDER/security
                       %s  in FOLDER/security
@@ -56,7 +61,11 @@ final class SecurityUser extends Group {
         }
     }
 
-    @Command(name = "list", description = "List who has a password, with their roles.")
+    @Command(
+            name = "list",
+            description = "List the users that have a password, with their roles.",
+            footerHeading = "%nExamples:%n",
+            footer = "  ./holdfast security user list")
     static final class Show extends Verb {
 
         private record Row(String user, Role role, boolean shared) {}
@@ -82,10 +91,14 @@ final class SecurityUser extends Group {
         }
     }
 
-    @Command(name = "role", description = "Give a person another role.")
+    @Command(
+            name = "role",
+            description = "Give a person another role.",
+            footerHeading = "%nExamples:%n",
+            footer = "  ./holdfast security user role nightshift look")
     static final class SetRole extends AccessVerb {
 
-        @Parameters(index = "0", paramLabel = "USER", description = "Their name.")
+        @Parameters(index = "0", paramLabel = "USER", description = "Name of the user.")
         private String user;
 
         @Parameters(index = "1", paramLabel = "ROLE", description = "look, operate or administrate.")
@@ -99,10 +112,14 @@ final class SecurityUser extends Group {
         }
     }
 
-    @Command(name = "remove", description = "Remove a person, or the password of operator or auditor.")
+    @Command(
+            name = "remove",
+            description = "Remove a person, or the password of operator or auditor.",
+            footerHeading = "%nExamples:%n",
+            footer = "  ./holdfast security user remove nightshift")
     static final class Remove extends AccessVerb {
 
-        @Parameters(paramLabel = "USER", description = "Their name.")
+        @Parameters(paramLabel = "USER", description = "Name of the user.")
         private String user;
 
         @Override
@@ -110,8 +127,8 @@ final class SecurityUser extends Group {
             String name = People.nameOf(user);
             new People(log).remove(name);
             screen().result(
-                    name + " has no password any more." + (ClusterSecrets.USERS.contains(name)
-                            ? " Certificates in that name stay valid: './holdfast security revoke' ends them." : ""),
+                    name + " no longer has a password." + (ClusterSecrets.USERS.contains(name)
+                            ? " Certificates in that name stay valid. Revoke them with './holdfast security revoke'." : ""),
                     Fields.of("user", name).and("removed", true));
         }
     }

@@ -73,12 +73,12 @@ public final class BringUp {
             if (!started.isEmpty()) {
                 say("switched on " + String.join(", ", started));
             } else if (broken.isEmpty()) {
-                say("every node is on already");
+                say("every node is already on");
             }
         }
         await(site.config().nodes().stream().filter(node -> !broken.contains(node)).toList(), within);
         if (!broken.isEmpty()) {
-            throw Failure.failed("not started: " + String.join(", ", broken) + ", for the reason above; the other nodes are up");
+            throw Failure.failed("not started: " + String.join(", ", broken) + ". See the reason above. The other nodes are up");
         }
     }
 
@@ -162,7 +162,7 @@ public final class BringUp {
                 if (!isTransient(failure) && failure.exitCode() != ExitCode.NO_ANSWER || left(end).isZero()) {
                     throw failure;
                 }
-                say("the brokers do not get round to it yet: trying again");
+                say("the brokers are not ready yet; trying again");
             }
         }
     }
@@ -179,7 +179,7 @@ public final class BringUp {
                     throw failure;
                 }
                 requireVoters(site.config().voters().size());
-                say("the brokers do not get round to it yet: trying again");
+                say("the brokers are not ready yet; trying again");
             }
         }
     }

@@ -43,7 +43,7 @@ final class FailedStarts {
         }
         return Failure.noAnswer(failure.getMessage() + failed.entrySet().stream()
                 .map(each -> "\n  node " + each.getKey() + " cannot start: " + each.getValue().reason())
-                .collect(Collectors.joining()) + "\nMend that, then run this command again.");
+                .collect(Collectors.joining()) + "\nFix that, then run this command again.");
     }
 
     private void see(String node, String line) {
@@ -62,7 +62,7 @@ final class FailedStarts {
         boolean again = before != null && before.reason().equals(reason);
         failed.put(node, new Failed(reason, again ? before.times() + 1 : 1));
         if (!again) {
-            progress.accept(node + " did not start and tries again: " + reason);
+            progress.accept(node + " did not start and will try again: " + reason);
         }
     }
 }

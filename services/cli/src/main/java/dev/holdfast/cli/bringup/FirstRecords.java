@@ -52,7 +52,7 @@ final class FirstRecords {
                     || access.registeredSchemas().isEmpty()
                     || !hasSettings();
         } catch (ExecutionException failed) {
-            throw Failure.noAnswer("the brokers do not say which topics there are: " + failed.getCause().getMessage()
+            throw Failure.noAnswer("cannot list the topics: " + failed.getCause().getMessage()
                     + "; try './holdfast up' again");
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -70,7 +70,7 @@ final class FirstRecords {
         try {
             ClusterTopics topics = new ClusterTopics(access.admin());
             List<String> made = topics.createMissing();
-            progress.accept(made.isEmpty() ? "all topics are there" : made.size() + " topics made");
+            progress.accept(made.isEmpty() ? "all topics exist" : made.size() + " topics made");
             if (access.registeredSchemas().isEmpty()) {
                 RegisteredSchemas registered = config.registryUrl()
                         .map(FirstRecords::register)
@@ -85,11 +85,11 @@ final class FirstRecords {
                 progress.accept(settings.summary());
             }
         } catch (ExecutionException failed) {
-            throw Failure.failed("topics and settings cannot be made: " + failed.getCause().getMessage()
-                    + "; './holdfast up' takes it up again", failed);
+            throw Failure.failed("cannot create the topics and settings: " + failed.getCause().getMessage()
+                    + ". Run './holdfast up' to continue", failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted while making topics; './holdfast up' takes it up again");
+            throw Failure.failed("interrupted while creating topics. Run './holdfast up' to continue");
         }
     }
 
@@ -97,8 +97,8 @@ final class FirstRecords {
         try (RegistryClient registry = new RegistryClient(url, RegistryAccess.of(System.getenv()))) {
             return registry.register(SchemaCatalogue.load(), 1);
         } catch (RegistryException failed) {
-            throw Failure.failed(failed.getMessage() + ". Nodes wait for its ids, and no settings are written. See to the "
-                    + "registry, then './holdfast up' takes it up again", failed);
+            throw Failure.failed(failed.getMessage() + ". The nodes are waiting for its ids, and no settings were written. "
+                    + "Fix the registry, then run './holdfast up' to continue", failed);
         }
     }
 

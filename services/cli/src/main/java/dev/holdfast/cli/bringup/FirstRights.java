@@ -36,13 +36,13 @@ final class FirstRights {
             List<String> made = makeUsers(admin);
             progress.accept(rules + " access rules in force" + (made.isEmpty() ? "" : ", users " + String.join(", ", made)));
         } catch (ExecutionException failed) {
-            throw Failure.failed("the access rules cannot be made: " + failed.getCause().getMessage()
-                    + "; './holdfast up' takes it up again", failed);
+            throw Failure.failed("cannot create the access rules: " + failed.getCause().getMessage()
+                    + ". Run './holdfast up' to continue", failed);
         } catch (IOException unreadable) {
             throw Failure.failed("a password cannot be read: " + unreadable.getMessage(), unreadable);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted while making access rules; './holdfast up' takes it up again");
+            throw Failure.failed("interrupted while creating access rules. Run './holdfast up' to continue");
         }
     }
 

@@ -19,7 +19,7 @@ public final class SigningKeys {
         try {
             secrets.makeSigningKey(node);
         } catch (IOException failed) {
-            throw Failure.failed("the key of " + node + " cannot be made in " + secrets.folder() + ": " + failed.getMessage(),
+            throw Failure.failed("the key of " + node + " cannot be created in " + secrets.folder() + ": " + failed.getMessage(),
                     failed);
         }
         return of(secrets, node);
@@ -31,7 +31,7 @@ public final class SigningKeys {
             return Files.readString(secrets.signingKeyOf(node)).strip();
         } catch (IOException missing) {
             throw Failure.failed("the public key of " + node + " cannot be read from " + secrets.signingKeyOf(node)
-                    + ": do this in the folder in which the cluster was made", missing);
+                    + ". Run this in the folder where the cluster was created", missing);
         }
     }
 }

@@ -76,7 +76,7 @@ sealed interface Site {
                     .filter(node -> !node.isOn())
                     .map(LocalNode::name)
                     .collect(Collectors.joining(", "));
-            return (off.isEmpty() ? "" : " (not running: " + off + ")") + ". The logs say why: "
+            return (off.isEmpty() ? "" : " (not running: " + off + ")") + ". See the logs in "
                     + suspects.stream().map(node -> node.folder().logs().toString()).collect(Collectors.joining(", "));
         }
     }
@@ -102,7 +102,7 @@ sealed interface Site {
 
         @Override
         public String whereToLook(List<String> nodes) {
-            return ". Does './holdfast node run' run there, and do its machine and this one reach each other? "
+            return ". Check that './holdfast node run' is running on these machines, and that they and this one can reach each other: "
                     + nodes.stream().map(node -> node + " at " + config.addressOf(node)).collect(Collectors.joining(", "));
         }
     }

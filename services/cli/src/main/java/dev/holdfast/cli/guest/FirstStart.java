@@ -51,9 +51,9 @@ final class FirstStart {
      */
     boolean isDeclared(String guest) {
         ClusterState state = new StateReader(access).read().map(PresentState::state)
-                .orElseThrow(() -> Failure.noAnswer("the cluster has decided nothing yet: try again in a moment"));
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"));
         if (!state.node(node.name()).isLive()) {
-            throw Failure.failed("node %s is not running, and the guest is to start there: start it, or name another with --node"
+            throw Failure.failed("the guest must start on node %s, which is not running. Start it, or choose another with --node"
                     .formatted(node.name()));
         }
         return isDeclared(guest, state.guests());
@@ -65,7 +65,7 @@ final class FirstStart {
             GuestAdd.requireRoom(guests.size());
         }
         if (known != null && !isTied(known.spec())) {
-            throw Failure.failed("there is a guest " + guest + " already: give this one another name with --name");
+            throw Failure.failed("guest " + guest + " already exists. Choose another name with --name");
         }
         return known != null;
     }
@@ -86,12 +86,12 @@ final class FirstStart {
         GuestSpec addressed = new GuestAddresses(reach, guests.values()).addressed(wanted);
         declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
         if (wanted.requestedState() != RequestedState.STARTED) {
-            return "%s is declared and not started, as its file says. Once it has run on %s: %s"
+            return "%s is added, but its file says not to start it. After it has run on %s, allow other nodes with: %s"
                     .formatted(wanted.name(), node.name(), opening(wanted.name()));
         }
         awaitStarted(wanted.name());
         declare(isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed);
-        return "%s runs on %s. Other nodes may take it once they hold a copy: './holdfast replicas' shows the first ones coming."
+        return "%s runs on %s. Other nodes can take over once they have a replica. Check with './holdfast replicas'."
                 .formatted(wanted.name(), node.name());
     }
 
@@ -106,7 +106,7 @@ final class FirstStart {
         screen.progress(guest + " starts on " + node.name());
         boolean started = Waiting.until(() -> hasStarted(guests().get(guest)), START_WITHIN, LOOK);
         if (!started) {
-            throw Failure.failed("%s has not started within %d minutes; it is tied to node %s until it has. './holdfast status' says why."
+            throw Failure.failed("%s has not started within %d minutes. Until it does, only node %s may run it. See './holdfast status'."
                     .formatted(guest, START_WITHIN.toMinutes(), node.name()) + " Run the same command again, or once it runs: "
                     + opening(guest));
         }
@@ -117,12 +117,12 @@ final class FirstStart {
             return false;
         }
         if (guest.phase() instanceof GuestPhase.Errored errored) {
-            throw Failure.failed("%s does not start on %s: %s. Mend it, './holdfast guest clear %s', and run the same command again"
+            throw Failure.failed("%s does not start on %s: %s. Fix the cause, run './holdfast guest clear %s', then repeat this command"
                     .formatted(guest.name(), node.name(), errored.reason(), guest.name()));
         }
         String reason = guest.waiting() == null ? null : guest.waiting().reason() + " " + guest.waiting().refused();
         if (reason != null && !Objects.equals(reason, toldReason)) {
-            screen.progress(guest.name() + " waits: " + reason);
+            screen.progress(guest.name() + " is waiting: " + reason);
             toldReason = reason;
         }
         return guest.lastWriter() != null && guest.lastWriter().confirmed();

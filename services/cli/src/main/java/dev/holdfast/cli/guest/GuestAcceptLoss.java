@@ -8,7 +8,12 @@ import picocli.CommandLine.Command;
 /** Lets a waiting guest recover with what there is. */
 @Command(
         name = "accept-loss",
-        description = "Accept the loss that a waiting guest states: the freshest replica is promoted.")
+        description = {
+            "Accept data loss so that a waiting guest can start from its newest replica.",
+            "'status' shows how much data would be lost.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest accept-loss shop-db")
 final class GuestAcceptLoss extends GuestChange {
 
     @Override

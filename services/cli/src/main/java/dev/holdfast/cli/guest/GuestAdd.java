@@ -31,8 +31,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = {
-            "Declare a guest from a YAML file; it is started unless the file says otherwise.",
-            "If a guest of that name was removed before, the new one goes on with its newest data; --fresh begins without."
+            "Add a guest from a YAML file.",
+            "The guest starts unless the file says otherwise. If a guest of that name was removed earlier, the new guest continues with "
+                    + "its newest data. Use --fresh to start with an empty volume.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -41,18 +42,17 @@ import picocli.CommandLine.Parameters;
         })
 final class GuestAdd extends Verb {
 
-    @Parameters(paramLabel = "FILE", description = "The guest's specification; the file in the examples below explains it.")
+    @Parameters(paramLabel = "FILE", description = "The guest's specification. The example file below explains the fields.")
     private Path file;
 
     @Option(names = "--check", description = "Only check the file; no cluster is needed.")
     private boolean check;
 
-    @Option(names = "--replace", description = "Also if there is a guest of that name: change it to what the file says.")
+    @Option(names = "--replace", description = "If the guest already exists, replace its specification with this file.")
     private boolean replace;
 
     @Option(names = "--fresh", description = {
-            "Begin with an empty volume, whatever a removed guest of that name left. Copies of the new volume then take the place"
-                    + " of its copies."})
+            "Start with an empty volume, even if a removed guest of that name left data. New replicas replace the old ones."})
     private boolean fresh;
 
     @Mixin
@@ -62,15 +62,15 @@ final class GuestAdd extends Verb {
     public Integer call() {
         GuestSpec spec = SpecText.accepted(GuestSpecFile.read(file, replace && !check ? this::commandUntilNow : name -> List.of()));
         if (check) {
-            screen().result(file + ": fine, guest " + spec.name() + ".",
+            screen().result(file + ": valid, guest " + spec.name() + ".",
                     Fields.of("file", file.toString()).and("guest", spec.name()).and("valid", true));
             return ExitCode.OK;
         }
         try (ClusterAccess access = access()) {
             Map<String, GuestState> guests = guests(access);
             if (guests.containsKey(spec.name()) && !replace) {
-                throw Failure.failed("there is a guest " + spec.name()
-                        + " already: change it with 'guest set', or with the whole file by --replace");
+                throw Failure.failed("guest " + spec.name() + " already exists. Change it with 'guest set', or add --replace to use this "
+                        + "file");
             }
             if (!guests.containsKey(spec.name())) {
                 requireRoom(guests.size());
@@ -120,8 +120,8 @@ final class GuestAdd extends Verb {
     /** @throws Failure if there are as many guests as a cluster may have */
     static void requireRoom(int guests) {
         if (guests >= GuestLimit.MOST) {
-            throw Failure.failed("the cluster has " + guests + " guests, and is made for " + GuestLimit.MOST
-                    + " at most: remove one, or make another cluster. Nothing was written");
+            throw Failure.failed("the cluster has " + guests + " guests, and the limit is " + GuestLimit.MOST + ". "
+                    + "Remove a guest or create another cluster. Nothing was written");
         }
     }
 
@@ -149,7 +149,7 @@ final class GuestAdd extends Verb {
 
     private static Operator.Answer goingOn(Operator.Answer answer, EarlierData data) {
         return new Operator.Answer(answer.id(), answer.target(), true, answer.text()
-                + "; it goes on with the data of the removed guest of that name, the newest of which is on "
-                + data.newestOn().orElse(data.node()) + "; if that was deleted on purpose, remove the guest and add it with --fresh");
+                + "; it continues with the data of the removed guest of that name. The newest data is on "
+                + data.newestOn().orElse(data.node()) + ". If you deleted that data on purpose, remove the guest and add it with --fresh");
     }
 }

@@ -41,7 +41,7 @@ final class GuestAddresses {
     /** A machine that has it already would refuse the guest; the others would take the address from it. */
     private static void requireNoMachines(GuestSpec spec, Addresses machines) {
         if (spec.network() != null && machines.byNode().containsValue(spec.address())) {
-            throw Failure.badInput("address " + spec.address() + " is that of a node: give the guest one of its own");
+            throw Failure.badInput("address " + spec.address() + " belongs to a node. Give the guest its own address");
         }
     }
 
@@ -52,8 +52,8 @@ final class GuestAddresses {
                 .filter(other -> spec.address() == null && other.spec().address() == null && other.spec().port() == spec.port())
                 .findFirst()
                 .ifPresent(other -> {
-                    throw Failure.badInput("port " + spec.port() + " is that of guest " + other.name()
-                            + ", and both have the address of the node they run on: take another port");
+                    throw Failure.badInput("port " + spec.port() + " is used by guest " + other.name()
+                            + ", and both guests use the address of their node. Choose another port");
                 });
         return spec;
     }
@@ -72,6 +72,6 @@ final class GuestAddresses {
                 .mapToObj(last -> net.prefix() + ".100." + last)
                 .filter(address -> !taken.contains(address))
                 .findFirst()
-                .orElseThrow(() -> Failure.failed("no address is free in " + net + ".100.0: name one in the file"));
+                .orElseThrow(() -> Failure.failed("no address is free in " + net + ".100.0. Set 'address' in the guest's file"));
     }
 }

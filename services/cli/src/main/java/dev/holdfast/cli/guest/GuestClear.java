@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 /** Ends the error state of a guest. */
 @Command(
         name = "clear",
-        description = "End the error state of a guest, once you have looked at it.")
+        description = "Clear the error state of a guest after you have fixed the cause.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest clear shop-db")
 final class GuestClear extends GuestChange {
 
     @Override

@@ -8,6 +8,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "guest",
         description = "Add, change, move and remove guests.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast guest add db.yaml",
+            "  ./holdfast guest switchover shop-db --to b",
+        },
         subcommands = {
             GuestList.class,
             GuestShow.class,

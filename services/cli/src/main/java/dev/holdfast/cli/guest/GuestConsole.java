@@ -23,18 +23,19 @@ import picocli.CommandLine.Parameters;
 /** Brings a person to a virtual machine that nobody reaches over the network. */
 @Command(
         name = "console",
-        description = "Open the serial line or the screen of a virtual machine.",
+        description = "Open the serial console or the screen of a virtual machine.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast guest console shop          its serial line, here; ctrl-] ends it",
-            "  ./holdfast guest console shop --vnc    its screen, for a VNC viewer; ctrl-c ends it",
+            "  ./holdfast guest console shop         serial console; ctrl-] closes it",
+            "  ./holdfast guest console shop --vnc   screen, for a VNC viewer; ctrl-c closes it",
         })
 final class GuestConsole extends Verb {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
 
-    @Option(names = "--vnc", description = "The screen instead: open it to VNC viewers of this host, on its loopback, without a password.")
+    @Option(names = "--vnc", description = "Open the screen to VNC viewers instead, on this host's loopback address and without a "
+            + "password.")
     private boolean vnc;
 
     @Override
@@ -44,21 +45,21 @@ final class GuestConsole extends Verb {
             if (vnc) {
                 showScreen(sockets);
             } else {
-                screen().progress("Serial line of " + guest + ". Press Enter if nothing shows; ctrl-] ends it.");
+                screen().progress("Serial console of " + guest + ". Press Enter if nothing shows; ctrl-] ends it.");
                 SerialLine.join(sockets.serial(), System.in, System.out);
                 screen().progress("");
             }
             return ExitCode.OK;
         } catch (IOException notThere) {
             throw Failure.failed(guest + " cannot be reached at " + sockets.folder() + ": " + notThere.getMessage()
-                    + "; run this as the user that runs the node", notThere);
+                    + ". Run this command as the user that runs the node", notThere);
         }
     }
 
     private void showScreen(MachineSockets sockets) throws IOException {
         try (ScreenRelay relay = new ScreenRelay(sockets.screen())) {
             screen().line("vncviewer 127.0.0.1::" + relay.port());
-            screen().progress("From another computer, first: ssh -L " + relay.port() + ":127.0.0.1:" + relay.port()
+            screen().progress("From another computer, first run: ssh -L " + relay.port() + ":127.0.0.1:" + relay.port()
                     + " THIS-HOST. ctrl-c ends it.");
             relay.serve();
         }
@@ -79,7 +80,7 @@ final class GuestConsole extends Verb {
 
     private Runner runner(GuestState known) {
         if (known.spec().machine() == null) {
-            throw Failure.badInput(guest + " is no virtual machine: what its program says is in logs/guest-" + guest
+            throw Failure.badInput(guest + " is not a virtual machine. Its output is in logs/guest-" + guest
                     + ".log in the folder of its node");
         }
         return switch (known.phase()) {
@@ -87,7 +88,7 @@ final class GuestConsole extends Verb {
             case GuestPhase.Running running -> running.runner();
             case GuestPhase.Stopping stopping -> stopping.runner();
             case GuestPhase.Idle _, GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _, GuestPhase.Errored _ ->
-                throw Failure.badInput(guest + " does not run now; 'holdfast why " + guest + "' says why");
+                throw Failure.badInput(guest + " is not running. For the reason, run 'holdfast why " + guest + "'");
         };
     }
 }

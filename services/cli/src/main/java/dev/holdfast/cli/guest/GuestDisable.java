@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 /** Wants a guest stopped, whatever it is in. */
 @Command(
         name = "disable",
-        description = "Want a guest stopped, and give up whatever it is in: its error, its move, what it waits for.")
+        description = "Stop a guest and clear its error, pending move or wait.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest disable shop-db")
 final class GuestDisable extends GuestChange {
 
     @Override

@@ -8,7 +8,12 @@ import picocli.CommandLine.Command;
 /** Wants nothing decided about a guest. */
 @Command(
         name = "ignore",
-        description = "Leave a guest as it is: it is neither started, stopped, moved nor recovered until 'guest start', 'stop' or 'disable'.")
+        description = {
+            "Stop managing a guest and leave it as it is.",
+            "The cluster does not start, stop, move or recover it until you run 'guest start', 'guest stop' or 'guest disable'.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest ignore shop-db --why 'manual repair'")
 final class GuestIgnore extends GuestChange {
 
     @Override

@@ -30,68 +30,66 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Make a guest of a virtual machine from elsewhere, or of the data folder of a database.",
-            "Its data is copied to one node of this host, and its file is written. The source is never changed; it must be stopped."
+            "Import a virtual machine or the data folder of a database as a guest.",
+            "Copies the data to one node on this host and writes the guest's file. Stop the source first. It is never changed. "
+                    + "See docs/import.md.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast guest import shop.ova --check                         only say what would come of it",
-            "  ./holdfast guest import shop.ova --add                           from VMware or VirtualBox",
-            "  ./holdfast guest import /etc/pve/qemu-server/100.conf            on a node of Proxmox",
-            "  ./holdfast guest import shop.xml --bridge br0 --address 10.0.0.7 from 'virsh dumpxml shop'",
-            "  ./holdfast guest import shop.vhdx --forward 8080=80              a disk alone",
-            "  ./holdfast guest import /var/lib/postgresql/15/main --add        a PostgreSQL that was stopped",
-            "",
-            "docs/import.md tells more of each.",
+            "  ./holdfast guest import shop.ova --check                           only show what would be imported",
+            "  ./holdfast guest import shop.ova --add                             from VMware or VirtualBox",
+            "  ./holdfast guest import /etc/pve/qemu-server/100.conf              on a Proxmox node",
+            "  ./holdfast guest import shop.xml --bridge br0 --address 10.0.0.7   from 'virsh dumpxml shop'",
+            "  ./holdfast guest import shop.vhdx --forward 8080=80                a single disk image",
+            "  ./holdfast guest import /var/lib/postgresql/15/main --add          a stopped PostgreSQL",
         })
 final class GuestImport extends Verb {
 
     @Parameters(paramLabel = "FILE", description = {
-            "An .ova or .ovf, a .conf of Proxmox, an .xml of libvirt, the image of a disk (qcow2, raw, img, vmdk, vhdx, vhd, vdi),"
-                    + " or a folder."})
+            "An .ova or .ovf, a Proxmox .conf, a libvirt .xml, a disk image (qcow2, raw, img, vmdk, vhdx, vhd, vdi) or a data folder."})
     private Path source;
 
-    @Option(names = "--check", description = "Only read, and say what would come of it; no cluster is needed.")
+    @Option(names = "--check", description = "Only show what would be imported. Needs no cluster.")
     private boolean check;
 
-    @Option(names = "--add", description = "Add the guest as well: it starts where its data is, then other nodes may take it.")
+    @Option(names = "--add", description = "Also add the guest. It starts on the node with its data; later it may run on others.")
     private boolean add;
 
-    @Option(names = "--name", paramLabel = "GUEST", description = "Name of the guest. Default: that of the source")
+    @Option(names = "--name", paramLabel = "GUEST", description = "Name of the guest. Default: the name of the source")
     private String name;
 
     @Option(names = "--node", paramLabel = "NODE", description = {
-            "The node of this host that gets the data; or its folder, FOLDER/NODE. Default: the first one"})
+            "The node on this host that gets the data: its name, or its folder as FOLDER/NODE. Default: the first node"})
     private String node;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Where the guest's file goes. Default: GUEST.yaml")
+    @Option(names = "--write", paramLabel = "FILE", description = "Where to write the guest's file. Default: GUEST.yaml")
     private Path written;
 
-    @Option(names = "--anew", description = "Delete what an earlier import of that guest brought, and begin again.")
+    @Option(names = "--anew", description = "Delete the data of an earlier import of this guest and start again.")
     private boolean anew;
 
     @Option(names = "--format", paramLabel = "FORMAT", description = {
-            "Of a disk whose name does not say it: ${COMPLETION-CANDIDATES}"})
+            "Format of the disk image, if its file name does not show it: ${COMPLETION-CANDIDATES}"})
     private ImageFormat format;
 
-    @Option(names = "--disk", paramLabel = "NAME=FILE", description = "Where a disk is, by the name that its description has for it.")
+    @Option(names = "--disk", paramLabel = "NAME=FILE", description = "Path of a disk. NAME is the disk's name in the source.")
     private Map<String, Path> disks = Map.of();
 
     @Option(names = "--bridge", paramLabel = "BRIDGE", description = {
-            "The bridge for its network cards, on every node. Default: the one it was on, if that is here, else forwarded ports"})
+            "Bridge for the network cards; every node needs it. Default: the source's bridge if it exists here, otherwise forwarded ports"})
     private String bridge;
 
     @Option(names = "--forward", paramLabel = "PORT=INSIDE", description = {
-            "A port at the guest's address and the one inside that it leads to. Default: 2222=22; for Windows 3389=3389"})
+            "Forward PORT at the guest's address to port INSIDE of the machine. Default: 2222=22; for Windows 3389=3389"})
     private Map<Integer, Integer> forward = Map.of();
 
-    @Option(names = "--address", paramLabel = "IP", description = "The address that the machine has inside, or the database shall have.")
+    @Option(names = "--address", paramLabel = "IP", description = "Address configured in the machine, or the address for the database.")
     private String address;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Port of its service.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Port of the guest's service.")
     private int port;
 
-    @Option(names = "--agent", description = "qemu-guest-agent runs in the machine, whatever the source says.")
+    @Option(names = "--agent", description = "Assume that qemu-guest-agent runs in the machine, even if the source does not say so.")
     private boolean agent;
 
     @Mixin
@@ -118,8 +116,8 @@ final class GuestImport extends Verb {
         requireNoData(draft.guest(), target);
         Path file = file(draft, target);
         importer.bring(draft, target, anew);
-        String next = "look through " + file + ", then run the same command with --add";
-        screen().result("The data of %s waits at node %s for its first start.%nNext: %s."
+        String next = "review " + file + ", then run the same command with --add";
+        screen().result("The data of %s is on node %s, ready for the first start.%nNext: %s."
                 .formatted(draft.guest(), target.name(), next), fields(draft)
                 .and("node", target.name()).and("file", file.toString()).and("added", false).and("next", next));
         return ExitCode.OK;
@@ -133,7 +131,7 @@ final class GuestImport extends Verb {
             if (!isDeclared) {
                 requireNoData(draft.guest(), target);
             } else if (stage(draft.guest(), target) == StagedVolume.Stage.NOTHING && !importer.hasBrought(draft, target)) {
-                throw Failure.failed("there is a guest %s already, and its data is not from %s: give this one another name with --name"
+                throw Failure.failed("guest %s already exists, and its data is not from %s. Choose another name with --name"
                         .formatted(draft.guest(), source));
             }
             Path file = file(draft, target);
@@ -155,7 +153,7 @@ final class GuestImport extends Verb {
         try {
             return target.staged(guest).stage();
         } catch (IOException unreadable) {
-            throw Failure.failed("node " + target.name() + " does not say what it holds: " + unreadable.getMessage());
+            throw Failure.failed("cannot read the imported data on node " + target.name() + ": " + unreadable.getMessage());
         }
     }
 
@@ -163,8 +161,8 @@ final class GuestImport extends Verb {
     private static void requireNoData(String guest, TargetNode target) {
         try {
             if (!StagedVolume.isEmpty(target.live(guest))) {
-                throw Failure.badInput("node %s holds data of a guest %s already, in %s: give this one another name with --name, or"
-                        .formatted(target.name(), guest, target.live(guest)) + " move that folder away if nobody needs it");
+                throw Failure.badInput("node %s already has data of guest %s in %s. Choose another name with --name, or"
+                        .formatted(target.name(), guest, target.live(guest)) + " move that folder away if you do not need it");
             }
         } catch (IOException unreadable) {
             throw Failure.failed(target.live(guest) + " cannot be read: " + unreadable.getMessage());
@@ -181,9 +179,9 @@ final class GuestImport extends Verb {
         if (Files.exists(file)) {
             String found = accepted(read(file)).name();
             if (!found.equals(draft.guest())) {
-                throw Failure.badInput(file + " is the file of guest " + found + ": name another one with --write");
+                throw Failure.badInput(file + " describes guest " + found + ". Choose another file with --write");
             }
-            screen().progress(file + " is there already, and stays as it is. Delete it to have it written anew.");
+            screen().progress(file + " already exists and is kept. Delete it to get a new one.");
             write(file, GuestText.moved(read(file), List.of(target.name())));
             return file;
         }
@@ -203,7 +201,7 @@ final class GuestImport extends Verb {
         try {
             Files.writeString(file, text);
         } catch (IOException failed) {
-            throw Failure.failed(file + " cannot be written: " + failed.getMessage() + ": name another place with --write");
+            throw Failure.failed(file + " cannot be written: " + failed.getMessage() + ". Choose another path with --write");
         }
     }
 

@@ -9,7 +9,14 @@ import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
 
 /** The guests, as the log shows them. */
-@Command(name = "list", description = "List the guests, as the log shows them.")
+@Command(
+        name = "list",
+        description = "List the guests and their state.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast guest list",
+            "  ./holdfast guest list -o json",
+        })
 final class GuestList extends Verb {
 
     @Override

@@ -8,13 +8,18 @@ import picocli.CommandLine.Option;
 /** Has a guest forgotten. */
 @Command(
         name = "remove",
-        description = "Stop a guest and forget it. Its volumes stay on the nodes.")
+        description = {
+            "Stop a guest and remove it from the cluster.",
+            "Its volumes stay on the nodes.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest remove shop-db")
 final class GuestRemove extends GuestChange {
 
     @Option(
             names = "--leave-running",
-            description = "Leave it running where it runs; nothing is decided about it any more, not even its recovery, "
-                    + "and it is forgotten once it has ended. It still ends with its node's services.")
+            description = "Leave the guest running. The cluster no longer manages or recovers it, and forgets it when it ends. "
+                    + "It still stops when its node's services stop.")
     private boolean leaveRunning;
 
     @Override

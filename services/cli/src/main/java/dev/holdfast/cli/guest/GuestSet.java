@@ -14,7 +14,10 @@ import picocli.CommandLine.Parameters;
 /** Changes a guest's specification. */
 @Command(
         name = "set",
-        description = "Change fields of a guest's specification; an empty value brings the default back.",
+        description = {
+            "Change fields of a guest's specification.",
+            "An empty value restores the default.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest set shop-db replication.interval=5s maxDataLoss=10s",
@@ -29,7 +32,7 @@ final class GuestSet extends Verb {
             index = "1..*",
             arity = "1..*",
             paramLabel = "KEY=VALUE",
-            description = "Fields as in the file, with dots, for example probe.timeout=2s.")
+            description = "Fields of the guest's file. Join nested names with a dot, for example probe.timeout=2s.")
     private List<String> assignments;
 
     @Mixin

@@ -22,7 +22,12 @@ import picocli.CommandLine.Parameters;
 /** Prints a guest's specification. */
 @Command(
         name = "show",
-        description = "Print the specification in force, as a file that 'guest add' accepts. Passwords are masked.")
+        description = {
+            "Print the current specification of a guest.",
+            "'guest add' accepts the output as a file. Passwords are masked.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest show shop-db")
 final class GuestShow extends Verb {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
@@ -53,7 +58,7 @@ final class GuestShow extends Verb {
     private static List<String> about(ClusterAccess access, GuestState known) {
         List<String> lines = new ArrayList<>();
         OverviewReader.readCopies(access).recoveryPoint(known).ifPresent(age ->
-                lines.add("RPO now: the newest copy on another node is " + Span.of(age) + " old"));
+                lines.add("RPO now: the newest replica on another node is " + Span.of(age) + " old"));
         if (known.replication().isPaused()) {
             lines.add("WARNING: " + CopyLines.paused(known.replication().hold()) + ", the RPO grows");
         }

@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 /** Wants a guest running. */
 @Command(
         name = "start",
-        description = "Want a guest running.")
+        description = "Start a guest and keep it running.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest start shop-db")
 final class GuestStart extends GuestChange {
 
     @Override

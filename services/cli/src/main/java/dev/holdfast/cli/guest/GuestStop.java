@@ -8,7 +8,12 @@ import picocli.CommandLine.Command;
 /** Wants a guest stopped. */
 @Command(
         name = "stop",
-        description = "Want a guest stopped. It stays declared, and its replicas stay.")
+        description = {
+            "Stop a guest.",
+            "Its specification and its replicas are kept.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest stop shop-db")
 final class GuestStop extends GuestChange {
 
     @Override

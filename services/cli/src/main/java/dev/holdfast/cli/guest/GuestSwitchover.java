@@ -9,10 +9,12 @@ import picocli.CommandLine.Option;
 /** Moves a guest without loss. */
 @Command(
         name = "switchover",
-        description = "Move a running guest to another node in an orderly way, without loss.")
+        description = "Move a running guest to another node without data loss.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast guest switchover shop-db --to b")
 final class GuestSwitchover extends GuestChange {
 
-    @Option(names = "--to", paramLabel = "NODE", description = "Where to. Default: the best node that has a replica")
+    @Option(names = "--to", paramLabel = "NODE", description = "Target node. Default: the best node that has a replica")
     private String to;
 
     @Override

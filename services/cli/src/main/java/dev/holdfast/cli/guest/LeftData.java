@@ -64,8 +64,8 @@ final class LeftData {
     }
 
     private static Failure unknown(String guest, String why) {
-        return Failure.failed("a guest " + guest + " was removed here, and the journal does not say where its data is (" + why
-                + "). To begin with an empty volume all the same, add --fresh. To keep the old copies, take another name");
+        return Failure.failed("an earlier guest " + guest + " was removed, and the journal does not show where its data is (" + why
+                + "). To start with an empty volume, add --fresh. To keep the old replicas, choose another name");
     }
 
     private static List<Asked> removals(String guest, ClusterAccess access) {

@@ -89,7 +89,7 @@ final class SpecEdit {
     private Map<String, Object> sectionNamed(String name) {
         Object section = fields.computeIfAbsent(name, any -> new LinkedHashMap<String, Object>());
         if (!(section instanceof Map<?, ?>)) {
-            throw Failure.badInput(name + " has no fields below it: set it as a whole, " + name + "=VALUE");
+            throw Failure.badInput(name + " has no nested fields. Set it with " + name + "=VALUE");
         }
         @SuppressWarnings("unchecked") // all maps in here were made above or by SpecText, with names as keys
         Map<String, Object> known = (Map<String, Object>) section;
@@ -105,7 +105,7 @@ final class SpecEdit {
             // Without types: as a number 15.10 would be 15.1.
             return new Load(LoadSettings.builder().setSchema(new FailsafeSchema()).build()).loadFromString(text);
         } catch (YamlEngineException malformed) {
-            throw Failure.badInput("'" + assignment + "' has no readable value: "
+            throw Failure.badInput("'" + assignment + "' has an invalid value: "
                     + malformed.getMessage().lines().findFirst().orElse("not YAML"));
         }
     }

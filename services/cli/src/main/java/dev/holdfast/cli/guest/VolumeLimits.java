@@ -63,11 +63,11 @@ record VolumeLimits(boolean directories, boolean reflinks) {
 
     private static String sizeLimit() {
         return "With the default heap, a directory volume over " + Size.of(DirectoryDriver.USUAL_MOST_DATA)
-                + " gets no copies for a failover.";
+                + " gets no replicas for a failover.";
     }
 
     private static String pauseLimit(GuestSpec guest) {
-        return "Without reflinks, about %s of constantly written files fit into replication.maxPause (%s); with more, copies fail."
+        return "Without reflinks, about %s of constantly written files fit into replication.maxPause (%s). With more, replication fails."
                 .formatted(Size.of(readInPause(guest)), DurationText.of(guest.replication().maxPause()));
     }
 

@@ -56,11 +56,11 @@ final class DatabaseDraft {
             return draft.mariadb();
         }
         if (!Files.isReadable(folder)) {
-            throw Failure.badInput(folder + ": may not be read by this user: try it as root");
+            throw Failure.badInput(folder + ": this user cannot read it. Run the command as root");
         }
-        throw Failure.badInput(folder + ": neither the data folder of a PostgreSQL (with PG_VERSION in it) nor of a MariaDB (with"
-                + " ibdata1). Another program's folder becomes a guest by hand: write its file after infra/examples/guest.yaml, start it"
-                + " once, stop it, and copy the files to FOLDER/NODE/volumes/GUEST/live");
+        throw Failure.badInput(folder + ": not a data folder of PostgreSQL (no PG_VERSION) or MariaDB (no ibdata1). "
+                + "For another program, write a guest file like infra/examples/guest.yaml, start the guest once, stop it, and copy the "
+                + "files to FOLDER/NODE/volumes/GUEST/live");
     }
 
     private Draft postgresql() {
@@ -70,7 +70,7 @@ final class DatabaseDraft {
         refuseLinks(folder, "pg_tblspc");
         refuseLinks(folder, "");
         if (Files.exists(folder.resolve("standby.signal")) || Files.exists(folder.resolve("recovery.signal"))) {
-            notes.add("it is a standby of another server, and stays one: delete standby.signal if it is to be written to");
+            notes.add("it is a standby of another server and stays one. To allow writes, delete standby.signal");
         }
         parts.add(FolderPart.of(folder, "data"));
         String configuration = configuration(version);
@@ -99,10 +99,10 @@ final class DatabaseDraft {
         }
         Path beside = Path.of("/etc/postgresql", version, folder.getFileName().toString());
         if (!Files.exists(beside.resolve("postgresql.conf"))) {
-            throw Failure.badInput(folder + ": has no postgresql.conf, and there is none in " + beside + ": copy it into the folder");
+            throw Failure.badInput(folder + ": no postgresql.conf here or in " + beside + ". Copy it into the data folder");
         }
         parts.add(FolderPart.of(beside, "conf"));
-        notes.add("its configuration is a copy of " + beside + ", in the guest's data folder under conf: change it there from now on");
+        notes.add("its configuration is copied from " + beside + " to conf in the guest's volume. Edit it there from now on");
         return "-c data_directory=\"$data\" -c config_file=\"$data/../conf/postgresql.conf\""
                 + " -c hba_file=\"$data/../conf/pg_hba.conf\" -c ident_file=\"$data/../conf/pg_ident.conf\" ";
     }
@@ -142,7 +142,7 @@ final class DatabaseDraft {
         finish(MARIADB_PORT, Stream.of("/usr/bin/mariadb-admin", "/usr/bin/mysqladmin")
                 .filter(ping -> Files.isExecutable(Path.of(ping))).findFirst()
                 .map(ping -> List.of(ping, "--connect-timeout=3", "-h", "${address}", "-P", "${port}", "ping")));
-        notes.add("its settings are those of /etc/mysql or /etc/my.cnf, which have to be the same on every node");
+        notes.add("it reads its settings from /etc/mysql or /etc/my.cnf. Keep them the same on every node");
         mask("mariadb", "MariaDB");
         return draft("MariaDB");
     }
@@ -163,13 +163,13 @@ final class DatabaseDraft {
     }
 
     private void mask(String unit, String what) {
-        notes.add("systemd must not start it as well: 'systemctl disable --now " + unit + "' and 'systemctl mask " + unit
+        notes.add("systemd must not start it too. Run 'systemctl disable --now " + unit + "' and 'systemctl mask " + unit
                 + "' on every node that has such a unit");
-        notes.add("every node that may run it needs " + what + ", and an account " + owner() + " with the same number");
+        notes.add("every node that may run it needs " + what + ", and an account " + owner() + " with the same user id");
     }
 
     private Draft draft(String what) {
-        return new Draft((String) fields.get("name"), "the data folder of a " + what, fields, parts, leftOut, notes);
+        return new Draft((String) fields.get("name"), "the data folder of " + what, fields, parts, leftOut, notes);
     }
 
     private String name(String usual) {
@@ -189,9 +189,9 @@ final class DatabaseDraft {
         try (Stream<Path> found = Files.list(root.resolve(sub))) {
             List<Path> links = found.filter(Files::isSymbolicLink).toList();
             if (!links.isEmpty()) {
-                throw Failure.badInput("%s leads out of the folder to %s: bring it in first (a tablespace by ALTER … SET TABLESPACE"
+                throw Failure.badInput("%s is a symbolic link to %s. Move that data into the folder first: for a tablespace"
                         .formatted(links.getFirst(), Files.readSymbolicLink(links.getFirst()))
-                        + " pg_default, anything else by moving it to the place of the link)");
+                        + " use ALTER … SET TABLESPACE pg_default; move anything else to the place of the link");
             }
         } catch (IOException unreadable) {
             throw Failure.badInput(Reason.of(unreadable));

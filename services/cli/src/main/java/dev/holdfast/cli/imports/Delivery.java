@@ -83,8 +83,8 @@ final class Delivery {
         List<Part> missing = parts.stream().filter(part -> !part.identity().equals(known.getProperty(part.target()))).toList();
         if (staged.stage() == StagedVolume.Stage.WHOLE) {
             if (!missing.isEmpty()) {
-                throw Failure.badInput("the data of another import waits for a guest " + guest + " at node " + node.name()
-                        + ", or its source has changed since: --anew deletes it and begins again, --name gives this one another name");
+                throw Failure.badInput("data of another import of " + guest + " is on node " + node.name()
+                        + ", or the source has changed. Use --anew to delete it and start again, or choose another name with --name");
             }
             return false;
         }
@@ -111,7 +111,7 @@ final class Delivery {
         long needed = missing.stream().mapToLong(Part::bytes).sum();
         long free = Files.getFileStore(folder).getUsableSpace();
         if (needed > free) {
-            throw Failure.failed("%s needs %s at node %s, and %s are free in %s: make room there, or take another node with --node"
+            throw Failure.failed("%s needs %s on node %s, but only %s are free in %s. Free some space, or choose another --node"
                     .formatted(guest, Size.of(needed), node.name(), Size.of(free), folder));
         }
     }
@@ -133,7 +133,8 @@ final class Delivery {
         part.bring(writing, progress);
         if (!part.identity().equals(before)) {
             Trees.delete(writing);
-            throw Failure.failed(part.target() + ": its source changed while it was copied: stop what writes to it, then import again");
+            throw Failure.failed(part.target() + ": its source changed while it was copied. "
+                    + "Stop the program that writes to it, then import again");
         }
         if (Files.isRegularFile(writing)) {
             try (FileChannel written = FileChannel.open(writing, StandardOpenOption.READ)) {

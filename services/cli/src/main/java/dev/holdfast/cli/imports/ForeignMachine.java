@@ -67,7 +67,7 @@ final class ForeignMachine {
             problems.add("it has no disk");
         }
         if (!problems.isEmpty()) {
-            throw Failure.badInput(source + " cannot be imported as it is:\n  " + String.join("\n  ", problems));
+            throw Failure.badInput(source + " cannot be imported:\n  " + String.join("\n  ", problems));
         }
         return this;
     }

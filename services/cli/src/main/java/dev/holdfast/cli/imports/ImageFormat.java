@@ -39,13 +39,14 @@ public enum ImageFormat {
     static ImageFormat ofName(Path file) {
         String extension = extension(file);
         if (extension.startsWith("avhd")) {
-            throw Failure.badInput(file + ": a checkpoint of Hyper-V, which holds only what changed since its parent: delete the"
-                    + " checkpoint there, which merges it, then import the .vhdx");
+            throw Failure.badInput(file + ": this Hyper-V checkpoint holds only the changes since its parent. "
+                    + "Delete the checkpoint in Hyper-V to merge it, then import the .vhdx");
         }
         return Arrays.stream(values())
                 .filter(format -> format.extensions.contains(extension))
                 .findFirst()
-                .orElseThrow(() -> Failure.badInput(file + ": its name does not say its format: add --format, one of " + names()));
+                .orElseThrow(() -> Failure.badInput(file + ": the file name does not show the format. Add --format with one of "
+                        + names()));
     }
 
     static String names() {

@@ -44,9 +44,9 @@ final class ImageHeader {
     private void check() {
         ImageFormat found = found();
         if (found != image.format()) {
-            String is = found == ImageFormat.RAW ? "no image of that format" : found.name().toLowerCase() + " by its content";
-            throw refused("is said to be %s and is %s%s".formatted(image.format().name().toLowerCase(), is,
-                    found == ImageFormat.RAW ? ": it may be damaged, or not all there" : ": if that is right, add --format "
+            String is = found == ImageFormat.RAW ? "not in that format" : found.name().toLowerCase();
+            throw refused("should be %s, but its content is %s%s".formatted(image.format().name().toLowerCase(), is,
+                    found == ImageFormat.RAW ? ". It may be damaged or incomplete" : ". If that is right, add --format "
                             + found.name().toLowerCase()));
         }
         switch (image.format()) {
@@ -82,29 +82,29 @@ final class ImageHeader {
         ByteBuffer header = ByteBuffer.wrap(head);
         int version = header.getInt(4);
         if (version < 2) {
-            throw refused("is of the first version of qcow: qemu-img convert -f qcow -O qcow2 OLD NEW makes one that can be used");
+            throw refused("uses qcow version 1. Convert it first: qemu-img convert -f qcow -O qcow2 OLD NEW");
         }
         if (header.getLong(8) != 0) {
-            throw refused("holds only what differs from another image: " + flatten());
+            throw refused("holds only the changes to a backing image. " + flatten());
         }
         if (header.getInt(32) != 0) {
             throw refused("is encrypted: decrypt it first, with qemu-img convert");
         }
         if (version >= 3 && (header.getLong(72) & DATA_FILE) != 0) {
-            throw refused("keeps its data in another file: " + flatten());
+            throw refused("keeps its data in another file. " + flatten());
         }
     }
 
     private void checkVmdk() {
         if (begins(VMDK_TEXT)) {
             if (image.length() != 0) {
-                throw refused("is only the description of a disk, and the archive does not hold the disk as it should");
+                throw refused("holds only a disk descriptor. The archive must hold the disk as a single file");
             }
             VmdkText.check(image.file(), new String(head, StandardCharsets.ISO_8859_1), true);
         } else if (begins(VMDK)) {
             ByteBuffer header = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
             if (header.getLong(12) == 0) {
-                throw refused("holds only the description of a disk that lies elsewhere");
+                throw refused("holds only a disk descriptor. The data is in another file");
             }
             long at = header.getLong(28) * SECTOR;
             long size = Math.min(header.getLong(36) * SECTOR, LENGTH);
@@ -117,7 +117,7 @@ final class ImageHeader {
     private void checkVhd() {
         byte[] footer = begins(VHD) ? head : footer();
         if (ByteBuffer.wrap(footer).getInt(60) == DIFFERENCING) {
-            throw refused("holds only what changed since its parent: merge it in Hyper-V, then import the result");
+            throw refused("holds only the changes since its parent. Merge it in Hyper-V, then import the result");
         }
     }
 
@@ -134,7 +134,7 @@ final class ImageHeader {
     }
 
     private String flatten() {
-        return "where both are, 'qemu-img convert -O qcow2 " + image.file().getFileName() + " whole.qcow2' makes a whole one";
+        return "Merge both files with 'qemu-img convert -O qcow2 " + image.file().getFileName() + " whole.qcow2'";
     }
 
     private Failure refused(String why) {

@@ -15,8 +15,8 @@ public final class Importer {
     private static final Map<String, String> OTHERS = Map.of(
             "vmx", "export the machine as OVF, or import its .vmdk",
             "vbox", "export the machine as OVA ('VBoxManage export NAME -o NAME.ova'), or import its disk",
-            "vmcx", "import its .vhdx, and say the rest in the guest's file",
-            "iso", "a disc is no machine: infra/examples holds the file of one that is installed from a disc",
+            "vmcx", "import its .vhdx, and set the rest in the guest's file",
+            "iso", "an ISO image cannot be imported. See infra/examples for a machine that installs from one",
             "qcow", "convert it first: qemu-img convert -f qcow -O qcow2 OLD NEW");
 
     private final Path source;
@@ -70,12 +70,12 @@ public final class Importer {
 
     private Failure unknown(String extension) {
         if (PACKED.contains(extension)) {
-            return Failure.badInput(source + " is packed: unpack it first");
+            return Failure.badInput(source + " is an archive or compressed. Unpack it first");
         }
         return Failure.badInput(OTHERS.containsKey(extension)
                 ? source + ": " + OTHERS.get(extension)
-                : source + ": its name does not say what it is: must end in .ova, .ovf, .conf (Proxmox), .xml (libvirt), or be the image"
-                        + " of a disk: add --format, one of " + ImageFormat.names());
+                : source + ": unknown file type. The name must end in .ova, .ovf, .conf (Proxmox) or .xml (libvirt). "
+                        + "For a disk image, add --format with one of " + ImageFormat.names());
     }
 
     private ForeignMachine ova() {
@@ -99,8 +99,8 @@ public final class Importer {
                 yield machine;
             }
             case "Envelope" -> OvfFile.read(source.toString(), root, OvfFile.beside(source));
-            default -> throw Failure.badInput(source + ": its outermost element is '" + root.name() + "': must be 'domain', as 'virsh"
-                    + " dumpxml NAME' writes it, or 'Envelope' of an OVF");
+            default -> throw Failure.badInput(source + ": its root element is '" + root.name() + "'. "
+                    + "It must be 'domain' (from 'virsh dumpxml NAME') or 'Envelope' (OVF)");
         };
     }
 

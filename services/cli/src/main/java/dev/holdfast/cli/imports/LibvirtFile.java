@@ -14,8 +14,8 @@ final class LibvirtFile {
 
     private static final Map<String, String> DEVICES = Map.of(
             "hostdev", "a device of its old host, which only that host can pass through",
-            "redirdev", "a USB device of whoever looks at its screen",
-            "tpm", "its TPM, with the keys in it: turn off BitLocker, or have its recovery key at hand",
+            "redirdev", "a USB device redirected from a viewer",
+            "tpm", "its TPM and the keys in it. Turn off BitLocker, or have the recovery key ready",
             "filesystem", "a folder of its old host",
             "sound", "a sound card",
             "smartcard", "a smart card",
@@ -64,7 +64,7 @@ final class LibvirtFile {
                         || loader.text().toLowerCase().contains("ovmf"))
                 .isPresent();
         if (domain.first("os", "nvram").isPresent()) {
-            machine.leaveOut("nvram", "the variables of its UEFI: it boots from EFI/BOOT/BOOTX64.EFI of its disk");
+            machine.leaveOut("nvram", "its UEFI variables. It boots from EFI/BOOT/BOOTX64.EFI on its disk");
         }
         return asked || loaded ? Firmware.UEFI : Firmware.BIOS;
     }
@@ -95,7 +95,7 @@ final class LibvirtFile {
         }
         files.find(label, source.orElse("")).ifPresentOrElse(
                 found -> machine.disks.add(new ForeignMachine.Disk(label, DiskImage.of(found, format(disk, found)), bus(disk))),
-                () -> machine.refuse("%s: %s is no file of this host: say where it is: --disk %s=FILE"
+                () -> machine.refuse("%s: %s is not a file on this host. Give its path with --disk %s=FILE"
                         .formatted(label, source.orElse("its disk"), label)));
     }
 
@@ -112,7 +112,7 @@ final class LibvirtFile {
         return List.of(ImageFormat.values()).stream()
                 .filter(format -> format.driver().equals(said))
                 .findFirst()
-                .orElseThrow(() -> Failure.badInput("%s: %s is of the format %s: convert it to qcow2 first".formatted(file, found, said)));
+                .orElseThrow(() -> Failure.badInput("%s: %s has the format %s. Convert it to qcow2 first".formatted(file, found, said)));
     }
 
     private static Optional<String> first(Xml element, String... attributes) {

@@ -93,8 +93,8 @@ final class MachineDraft {
         }
         if (machine.firmware == null) {
             machine.firmware = table.firmware().orElse(Firmware.BIOS);
-            notes.add("nothing says whether it boots by BIOS or UEFI, and its first disk looks like "
-                    + machine.firmware + ": if it does not boot, change 'firmware'");
+            notes.add("the source does not say whether it uses BIOS or UEFI. Its first disk suggests "
+                    + machine.firmware + ". If it does not boot, change 'firmware'");
         }
     }
 
@@ -122,13 +122,13 @@ final class MachineDraft {
     private void drivers(boolean windows) {
         boolean hasOtherBus = machine.disks.stream().anyMatch(disk -> disk.bus() == null);
         if (hasOtherBus && windows) {
-            notes.add("Windows has no drivers for virtio yet, so its disks are on sata: they are faster on virtio once those are"
-                    + " installed");
+            notes.add("Windows has no drivers for virtio yet, so its disks are on sata. For faster disks, install the drivers and set "
+                    + "'bus: virtio'");
         } else if (hasOtherBus) {
-            notes.add("its disks are on virtio now, as vda, vdb …: if it stops at boot without finding its root, set 'bus: sata', and"
-                    + " in it make an initramfs for all hardware (dracut --no-hostonly; MODULES=most for update-initramfs)");
+            notes.add("its disks are on virtio now, as vda, vdb …. If it cannot find its root file system, set 'bus: sata', boot it and "
+                    + "build an initramfs for all hardware (dracut --no-hostonly; MODULES=most for update-initramfs)");
         }
-        notes.add("its network cards keep their hardware addresses, and may get other names inside (ens192 becomes enp0s2): look at"
-                + " its network settings if it cannot be reached");
+        notes.add("its network cards keep their MAC addresses but may get other names (ens192 becomes enp0s2). "
+                + "If you cannot reach it, check its network settings");
     }
 }

@@ -43,9 +43,9 @@ final class MachineNetworkDraft {
             } else if (forward.isEmpty()) {
                 forwardPorts();
                 cards.add(card(card, "forward", forward));
-                notes.add((card.bridge() == null ? "it is" : "bridge " + card.bridge() + " is not here, so it is")
-                        + " reached by forwarded ports, " + forward + " (outside=inside): for an address of its own name a bridge that"
-                        + " all nodes have, with --bridge");
+                notes.add((card.bridge() == null ? "it is" : "bridge " + card.bridge() + " does not exist here, so it is")
+                        + " reached by forwarded ports, " + forward + " (outside=inside). To give it its own address, use --bridge with "
+                        + "a bridge that all nodes have");
             } else {
                 machine.leaveOut("network card " + card.mac(), "there is no bridge for it: name one with --bridge");
             }
@@ -105,8 +105,8 @@ final class MachineNetworkDraft {
         } else if (forward.isEmpty() && wishes.address() != null) {
             probe.put("kind", "tcp");
         } else {
-            throw Failure.badInput("nothing says how to find out whether " + machine.name + " answers: add --agent if qemu-guest-agent"
-                    + " runs in it, " + (forward.isEmpty() ? "or --address with the address that it has inside" : "or forward the port of"
+            throw Failure.badInput("cannot choose a probe for " + machine.name + ". Add --agent if qemu-guest-agent"
+                    + " runs in it, " + (forward.isEmpty() ? "or --address with the address configured in it" : "or forward the port of"
                     + " a web server or of ssh, for example --forward 8080=80"));
         }
         probe.put("interval", "5s");

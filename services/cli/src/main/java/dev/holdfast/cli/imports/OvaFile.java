@@ -28,7 +28,7 @@ final class OvaFile {
 
     ForeignMachine read() {
         String description = named(".ovf").orElseThrow(() ->
-                Failure.badInput(file + ": holds no .ovf: it is no exported machine, or not all of it is there"));
+                Failure.badInput(file + ": holds no .ovf. It is incomplete or not an exported machine"));
         return OvfFile.read(file + ": " + description, Xml.parse(file + ": " + description, text(description)), this::disk);
     }
 
@@ -60,8 +60,7 @@ final class OvaFile {
                 throw Failure.badInput(file + ": its .mf names " + line.group(2) + ", which is not in it: copy or download it again");
             }
             if (!hash(line.group(1), member, read, done).equalsIgnoreCase(line.group(3))) {
-                throw Failure.badInput(file + ": " + line.group(2) + " is not as it was exported, by its hash in the .mf: copy or"
-                        + " download it again");
+                throw Failure.badInput(file + ": " + line.group(2) + " does not match its hash in the .mf. Copy or download it again");
             }
             read += member.length();
         }
@@ -88,7 +87,8 @@ final class OvaFile {
     private String text(String name) {
         TarIndex.Member member = members.get(name);
         if (member.length() > MOST_TEXT) {
-            throw Failure.badInput(file + ": " + name + " is larger than " + (MOST_TEXT >> 20) + " MiB: no description is");
+            throw Failure.badInput(file + ": " + name + " is larger than " + (MOST_TEXT >> 20) + " MiB, the limit for a machine "
+                    + "description");
         }
         return TextFile.decode(new DiskImage(file, ImageFormat.RAW, member.offset(), member.length()).bytes(0, MOST_TEXT));
     }

@@ -64,14 +64,14 @@ final class OvfFile {
     private ForeignMachine read() {
         List<Xml> systems = envelope.within("VirtualSystem").toList();
         if (systems.size() != 1) {
-            throw Failure.badInput(name + ": describes " + systems.size() + " machines: export each by itself");
+            throw Failure.badInput(name + ": describes " + systems.size() + " machines. Export each one separately");
         }
         Xml system = systems.getFirst();
         system.textOf("Name").or(() -> system.attribute("id")).ifPresent(found -> machine.name = found);
         machine.firmware = firmware(system);
         machine.windows = system.first("OperatingSystemSection").flatMap(this::isWindows).orElse(null);
         Xml hardware = system.first("VirtualHardwareSection")
-                .orElseThrow(() -> Failure.badInput(name + ": has no VirtualHardwareSection: no machine can be made of it"));
+                .orElseThrow(() -> Failure.badInput(name + ": has no VirtualHardwareSection, so it cannot be imported"));
         hardware.children().filter(item -> item.name().endsWith("Item")).forEach(this::item);
         return machine;
     }
@@ -126,7 +126,7 @@ final class OvfFile {
         String href = file.flatMap(each -> each.attribute("href")).orElse(reference.get());
         if (file.flatMap(each -> each.attribute("compression")).filter(how -> !how.equals("identity")).isPresent()
                 || file.flatMap(each -> each.attribute("chunkSize")).isPresent()) {
-            machine.refuse(label + ": " + href + " is compressed or in pieces: export the machine without that");
+            machine.refuse(label + ": " + href + " is compressed or split. Export the machine without compression or splitting");
             return;
         }
         disks.apply(href).ifPresentOrElse(

@@ -28,14 +28,14 @@ final class ProxmoxFile {
     private static final Map<String, String> DEVICES = Map.of(
             "usb", "a USB device of its old host",
             "hostpci", "a PCI device of its old host, which only that host can pass through",
-            "tpmstate", "its TPM, with the keys in it: turn off BitLocker, or have its recovery key at hand",
+            "tpmstate", "its TPM and the keys in it. Turn off BitLocker, or have the recovery key ready",
             "serial", "a serial port",
             "parallel", "a parallel port",
             "virtiofs", "a folder of its old host",
             "audio", "a sound card",
             "args", "further options for QEMU",
-            "hookscript", "a script of Proxmox",
-            "unused", "a disk that no controller has");
+            "hookscript", "a Proxmox hook script",
+            "unused", "a disk that is not attached");
 
     private final Path file;
     private final Map<String, String> settings;
@@ -76,7 +76,7 @@ final class ProxmoxFile {
 
     private ForeignMachine read() {
         if (!settings.containsKey("memory") && settings.keySet().stream().noneMatch(name -> DISK.matcher(name).matches())) {
-            throw Failure.badInput(file + ": no configuration of Proxmox: it has neither memory nor a disk, as for example"
+            throw Failure.badInput(file + ": not a Proxmox configuration. It has no memory line and no disk line such as"
                     + " 'scsi0: local:100/vm-100-disk-0.qcow2'");
         }
         machine.memoryBytes = number("memory", options("memory").getOrDefault("current", first("memory")), 512) << 20;
@@ -106,12 +106,12 @@ final class ProxmoxFile {
         Map<String, String> options = options(label);
         String volume = options.getOrDefault("file", first(label));
         if (volume.contains("cloudinit")) {
-            machine.leaveOut(label, "the drive of cloud-init: what it set up at the first boot stays as it is");
+            machine.leaveOut(label, "the cloud-init drive. Its settings from the first boot are kept");
         } else if ("cdrom".equals(options.get("media"))) {
             machine.leaveOut(label, "a CD drive" + (volume.equals("none") ? "" : " with " + volume));
         } else {
             files.find(label, volume).ifPresentOrElse(found -> add(label, found, options), () -> machine.refuse(
-                    "%s: %s is a volume of Proxmox: run this on a node of Proxmox, or say where its file is: --disk %s=FILE"
+                    "%s: %s is a Proxmox volume. Run this on a Proxmox node, or give its path with --disk %s=FILE"
                             .formatted(label, volume, label)));
         }
     }
@@ -133,7 +133,7 @@ final class ProxmoxFile {
         String mac = options.values().stream().filter(value -> MAC.matcher(value).matches()).findFirst().orElse(null);
         machine.addCard(mac, options.get("bridge"), options.containsKey("virtio") || "virtio".equals(options.get("model")));
         if (options.containsKey("tag")) {
-            machine.leaveOut(label, "VLAN " + options.get("tag") + ": use a bridge that is in it");
+            machine.leaveOut(label, "VLAN " + options.get("tag") + ": use a bridge in that VLAN");
         }
     }
 
@@ -144,10 +144,10 @@ final class ProxmoxFile {
             }
         });
         if (label.startsWith("efidisk")) {
-            machine.leaveOut(label, "the variables of its UEFI: it boots from EFI/BOOT/BOOTX64.EFI of its disk");
+            machine.leaveOut(label, "its UEFI variables. It boots from EFI/BOOT/BOOTX64.EFI on its disk");
         }
         if (label.equals("parent")) {
-            machine.leaveOut("snapshots", "it comes as it is now");
+            machine.leaveOut("snapshots", "only the current state is imported");
         }
     }
 

@@ -37,7 +37,7 @@ final class QemuImg {
     static long sizeOf(DiskImage image) {
         Map<String, String> known = fields(run(image, "info", List.of("--output=json"), List.of()).output());
         if (known.containsKey("backing-filename")) {
-            throw Failure.badInput("%s: holds only what differs from %s: make a whole one where both are, with 'qemu-img convert'"
+            throw Failure.badInput("%s: holds only the changes to the backing image %s. Merge both files with 'qemu-img convert'"
                     .formatted(image.file(), known.get("backing-filename")));
         }
         if (Boolean.parseBoolean(known.get("encrypted"))) {
@@ -111,8 +111,8 @@ final class QemuImg {
 
     private static List<String> command(DiskImage image, String verb, List<String> options, List<String> after) {
         if (!Tool.exists(PROGRAM)) {
-            throw Failure.failed("qemu-img is not here: apt-get install qemu-utils (Debian, Ubuntu), dnf install qemu-img (Fedora,"
-                    + " RHEL)");
+            throw Failure.failed("qemu-img is not installed. Run: apt-get install qemu-utils (Debian, Ubuntu)"
+                    + " or dnf install qemu-img (Fedora, RHEL)");
         }
         List<String> command = new ArrayList<>(List.of(PROGRAM, verb));
         command.addAll(options);
@@ -130,7 +130,7 @@ final class QemuImg {
             throw Failure.failed(image.file() + ": a running machine writes to it: shut the machine down first");
         }
         throw Failure.failed("%s: 'qemu-img %s' ended with %d: %s"
-                .formatted(image.file(), verb, ended.status(), ended.said().lines().findFirst().orElse("without a word")));
+                .formatted(image.file(), verb, ended.status(), ended.said().lines().findFirst().orElse("no error message")));
     }
 
     /** The values of the outermost object; newer versions also tell of what is below the image. */
@@ -146,7 +146,7 @@ final class QemuImg {
             }
             return fields;
         } catch (IOException foreign) {
-            throw new UncheckedIOException("what qemu-img said is no JSON", foreign);
+            throw new UncheckedIOException("the output of qemu-img is not JSON", foreign);
         }
     }
 }

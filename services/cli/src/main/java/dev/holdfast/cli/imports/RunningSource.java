@@ -36,8 +36,8 @@ final class RunningSource {
     static void refuseVmware(DiskImage image) {
         Path lock = Path.of(image.file() + ".lck");
         if (Files.exists(lock)) {
-            throw Failure.failed(image.file() + ": VMware uses it, by " + lock + ": shut the machine down first; if it is down, delete"
-                    + " that folder");
+            throw Failure.failed(image.file() + ": VMware has locked it with " + lock + ". Shut the machine down first. "
+                    + "If it is down, delete that folder");
         }
     }
 

@@ -36,7 +36,7 @@ final class TarIndex {
                     break;
                 }
                 if (!new String(header, 257, 5, StandardCharsets.US_ASCII).equals("ustar") || members.size() >= MOST_MEMBERS) {
-                    throw Failure.badInput(archive + ": no readable tar archive, as an .ova is: is it all there?");
+                    throw Failure.badInput(archive + ": not a readable tar archive. Check that the .ova is complete");
                 }
                 long size = extended.containsKey("size") ? Long.parseLong(extended.get("size")) : size(header);
                 if (size < 0 || at + BLOCK + size > file.size()) {

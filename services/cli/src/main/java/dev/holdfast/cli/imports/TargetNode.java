@@ -50,8 +50,8 @@ public record TargetNode(String name, Path volumes, Optional<String> dataset) {
         }
         if (here.size() != 1) {
             throw Failure.badInput((here.isEmpty() ? "no node" + (named == null ? "" : " " + named) + " of this machine is in " + data
-                    : "several nodes are in " + data) + ": run this on the machine that is to have the data, and name the node's folder"
-                    + " there: --node FOLDER/NODE");
+                    : "several nodes are in " + data) + ". Run this on the machine that should get the data, and give the node's folder "
+                            + "with --node FOLDER/NODE");
         }
         return ofFolder(here.getFirst());
     }

@@ -26,7 +26,7 @@ final class TextFile {
         try (var in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MOST_BYTES + 1);
             if (bytes.length > MOST_BYTES) {
-                throw Failure.badInput(file + ": larger than " + (MOST_BYTES >> 20) + " MiB: no description of a machine is");
+                throw Failure.badInput(file + ": larger than " + (MOST_BYTES >> 20) + " MiB, the limit for a machine description");
             }
             return decode(bytes);
         } catch (IOException unreadable) {

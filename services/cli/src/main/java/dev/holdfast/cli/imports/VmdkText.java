@@ -27,7 +27,7 @@ final class VmdkText {
     static void check(Path file, String text, boolean beside) {
         Matcher parent = PARENT.matcher(text);
         if (parent.find() && !parent.group(1).equalsIgnoreCase(NO_PARENT)) {
-            throw Failure.badInput(file + ": holds only what changed since a snapshot, or is a linked clone: delete the snapshots"
+            throw Failure.badInput(file + ": holds only the changes since a snapshot, or is a linked clone. Delete the snapshots"
                     + " in VMware, or export the machine as OVF, then import that");
         }
         if (beside) {

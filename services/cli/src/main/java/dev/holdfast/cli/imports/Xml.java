@@ -38,10 +38,10 @@ record Xml(Element element) {
             builder.setErrorHandler(new DefaultHandler());
             return new Xml(builder.parse(new InputSource(new StringReader(text.strip()))).getDocumentElement());
         } catch (SAXParseException malformed) {
-            throw Failure.badInput("%s, line %d: no readable XML: %s"
+            throw Failure.badInput("%s, line %d: invalid XML: %s"
                     .formatted(name, malformed.getLineNumber(), malformed.getMessage()));
         } catch (SAXException | IOException | ParserConfigurationException unreadable) {
-            throw Failure.badInput(name + ": no readable XML: " + unreadable.getMessage());
+            throw Failure.badInput(name + ": invalid XML: " + unreadable.getMessage());
         }
     }
 

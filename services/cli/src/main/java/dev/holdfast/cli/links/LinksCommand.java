@@ -9,5 +9,10 @@ import picocli.CommandLine.Command;
         name = "links",
         hidden = true,
         description = "Cut, delay and heal the links between nodes, for tests.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast links cut a b",
+            "  ./holdfast links heal",
+        },
         subcommands = {LinksStatus.class, LinksCut.class, LinksHeal.class, LinksSilence.class, LinksDelay.class})
 public final class LinksCommand extends Group implements TopCommand {}

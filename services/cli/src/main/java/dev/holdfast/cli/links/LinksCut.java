@@ -5,13 +5,17 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "cut", description = "Drop every byte from one node to another; nothing is closed.")
+@Command(
+        name = "cut",
+        description = "Drop all traffic from one node to another, without closing connections.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast links cut a b")
 final class LinksCut extends LinksVerb {
 
-    @Parameters(paramLabel = "FROM", description = "Where the bytes come from.")
+    @Parameters(paramLabel = "FROM", description = "The sending node.")
     private String from;
 
-    @Parameters(paramLabel = "TO", description = "Where they go to.")
+    @Parameters(paramLabel = "TO", description = "The receiving node.")
     private String to;
 
     @Override

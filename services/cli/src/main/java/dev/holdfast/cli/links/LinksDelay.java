@@ -7,16 +7,20 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "delay", description = "Make every byte from one node to another arrive later; 0ms ends it.")
+@Command(
+        name = "delay",
+        description = "Delay all traffic from one node to another.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast links delay a b 20ms")
 final class LinksDelay extends LinksVerb {
 
-    @Parameters(paramLabel = "FROM", description = "Where the bytes come from.")
+    @Parameters(paramLabel = "FROM", description = "The sending node.")
     private String from;
 
-    @Parameters(paramLabel = "TO", description = "Where they go to.")
+    @Parameters(paramLabel = "TO", description = "The receiving node.")
     private String to;
 
-    @Parameters(paramLabel = "DELAY", converter = DurationOption.class, description = "For example 20ms.")
+    @Parameters(paramLabel = "DELAY", converter = DurationOption.class, description = "For example 20ms. 0ms removes the delay.")
     private Duration delay;
 
     @Override

@@ -6,7 +6,14 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "heal", description = "Let everything pass again.")
+@Command(
+        name = "heal",
+        description = "Restore the links between nodes.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast links heal       all links",
+            "  ./holdfast links heal a b   only from a to b",
+        })
 final class LinksHeal extends LinksVerb {
 
     @Parameters(paramLabel = "FROM TO", arity = "0..2", description = "One direction. Default: all")

@@ -5,7 +5,11 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "silence", description = "Cut a node off from all others, in both directions.")
+@Command(
+        name = "silence",
+        description = "Cut a node off from all others, in both directions.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast links silence a")
 final class LinksSilence extends LinksVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node.")

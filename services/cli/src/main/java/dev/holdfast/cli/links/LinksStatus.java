@@ -8,7 +8,11 @@ import dev.holdfast.view.output.Span;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
-@Command(name = "status", description = "Show every direction of every link.")
+@Command(
+        name = "status",
+        description = "Show the state of every link in both directions.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast links status")
 final class LinksStatus extends LinksVerb {
 
     private static final Listing<LinkStatus> LISTING = new Listing<LinkStatus>(link -> Fields.of("from", link.from())

@@ -19,7 +19,7 @@ abstract class LinksVerb extends Verb {
         } catch (IllegalArgumentException refused) {
             throw Failure.badInput(refused.getMessage());
         } catch (IOException gone) {
-            throw Failure.noAnswer("the links of the cluster in " + data() + " do not run: './holdfast up' starts them");
+            throw Failure.noAnswer("the links of the cluster in " + data() + " are not running. Start them with './holdfast up'");
         }
     }
 }

@@ -51,6 +51,7 @@ public record AddressFiles(Path data, String clusterId) {
     }
 
     private Failure failure(Exception cannot) {
-        return Failure.failed("the address cannot be written in " + data + ": " + cannot.getMessage() + ". Mend that and repeat the command", cannot);
+        return Failure.failed("the address cannot be written in " + data + ": " + cannot.getMessage() + ". "
+                + "Fix that and repeat the command", cannot);
     }
 }

@@ -26,8 +26,8 @@ public final class ClusterFile {
     public static ClusterConfig read(Path data) {
         ClusterFolder folder = new ClusterFolder(data);
         if (!isIn(data)) {
-            throw Failure.noAnswer("no cluster in " + folder.root() + ": start one with './holdfast up', or name the "
-                    + "folder of another with --data or HOLDFAST_DATA" + UnitFolder.hint());
+            throw Failure.noAnswer("no cluster in " + folder.root() + ": start one with './holdfast up', or choose another folder with "
+                    + "--data or HOLDFAST_DATA" + UnitFolder.hint());
         }
         try {
             return ConfigFile.readCluster(folder.clusterYaml());

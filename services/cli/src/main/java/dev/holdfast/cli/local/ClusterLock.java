@@ -39,8 +39,8 @@ final class ClusterLock implements AutoCloseable {
             long end = System.nanoTime() + LONGEST.toNanos();
             while (!tryLock(channel)) {
                 if (System.nanoTime() > end) {
-                    throw Failure.failed("another holdfast command has been changing this cluster for a minute: let it "
-                            + "end or end it, then try again (lock file " + file + ")");
+                    throw Failure.failed("another holdfast command has been changing this cluster for a minute. "
+                            + "Wait for it or stop it, then try again (lock file " + file + ")");
                 }
                 Waiting.pause(BETWEEN_TRIES);
             }

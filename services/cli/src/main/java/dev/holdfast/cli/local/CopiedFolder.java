@@ -46,9 +46,9 @@ final class CopiedFolder {
 
     private static Failure refusal(Path copy, Path workingFolder) {
         Path running = realPath(workingFolder).getParent();
-        return Failure.failed("%s and %s hold the same cluster, since one was copied from the other, and it runs in %s. Nothing"
-                .formatted(copy, running, running) + " was done. For the cluster that runs, use --data " + running
-                + "; to use this folder instead, stop that one first: './holdfast down --data " + running
+        return Failure.failed("%s and %s are copies of the same cluster, which runs in %s. Nothing"
+                .formatted(copy, running, running) + " was changed. For the running cluster, use --data " + running
+                + ". To use this folder instead, first run './holdfast down --data " + running
                 + "'. A second cluster needs a folder that does not exist yet");
     }
 

@@ -44,13 +44,13 @@ public final class ForegroundNode {
      */
     public static ForegroundNode open(NodeFolder folder, List<String> nodeOptions) {
         if (!Files.exists(folder.nodeYaml())) {
-            throw Failure.noAnswer("no node in " + folder.root() + ": './holdfast init' makes the folders of a cluster");
+            throw Failure.noAnswer("no node in " + folder.root() + ". Create the folders of a cluster with './holdfast init'");
         }
         try {
             NodeConfig config = ConfigFile.readNode(folder.nodeYaml());
             return switch (config.cluster().reach()) {
-                case Net net -> throw Failure.badInput(folder.root() + " is a node of a cluster of one host, whose nodes need"
-                        + " its links: './holdfast node start " + config.node() + "' starts it, and 'node stop' stops it");
+                case Net net -> throw Failure.badInput(folder.root() + " belongs to a single-host cluster. "
+                        + "Start it with './holdfast node start " + config.node() + "' and stop it with 'node stop'");
                 case Addresses addresses -> new ForegroundNode(folder, config, nodeOptions);
             };
         } catch (InvalidConfig unusable) {
@@ -77,7 +77,7 @@ public final class ForegroundNode {
         node.terminate();
         if (!node.awaitEnd(within)) {
             throw Failure.failed("node " + config.node() + " still runs after " + within.toSeconds() + " s: "
-                    + node.processes() + "; it goes on ending, " + folder.logs() + " says what it waits for");
+                    + node.processes() + ". It is still shutting down. See the logs in " + folder.logs());
         }
     }
 
@@ -97,7 +97,7 @@ public final class ForegroundNode {
             ServiceName.ofNode(services);
             Path guard = folder.run().resolve("guard.pid");
             if (ProcessFiles.alive(guard).isEmpty()) {
-                out.println("waiting for the guard of node " + config.node() + ": 'node run --service guard' starts it");
+                out.println("waiting for the guard of node " + config.node() + ". Start it with 'node run --service guard'");
                 while (!Waiting.until(() -> ProcessFiles.alive(guard).isPresent(), LOOK)) {
                     // However long it takes: without it nothing may run here.
                 }
@@ -120,14 +120,14 @@ public final class ForegroundNode {
     public void run(PrintStream out, boolean guardAlone) {
         LocalNode node = here();
         if (node.isOn()) {
-            throw Failure.failed("node " + config.node() + " in " + folder.root() + " runs already");
+            throw Failure.failed("node " + config.node() + " in " + folder.root() + " is already running");
         }
         // Held to the end: a second one, in another container too, must not even look at what this one runs.
         try (ClusterLock _ = ClusterLock.ofFolder(folder.root())) {
             new HostBinding(folder).hold();
             if (!isHere(config.address())) {
-                out.println("node " + config.node() + " waits for its address: this machine does not have " + config.address()
-                        + ", which its node.yaml names. If it never will, that file is wrong, or for another machine");
+                out.println("node " + config.node() + " is waiting for its address: this machine does not have " + config.address()
+                        + ". If it never will, node.yaml is wrong or belongs to another machine");
             }
             SupervisorSettings settings = node.prepare(guardAlone);
             Log log = new Log(out);

@@ -39,8 +39,8 @@ final class HostBinding {
         if (bound.isEmpty()) {
             Files.writeString(file(), own + "\n");
         } else if (!bound.equals(own)) {
-            throw Failure.badInput(folder.root() + " belongs to the machine " + bound + ", and this is " + own
-                    + ": a node must never run twice. If its disk was moved here for good, remove " + file());
+            throw Failure.badInput(folder.root() + " belongs to the machine " + bound + ", but this is " + own + ". "
+                    + "A node must never run twice. If its disk was moved here permanently, remove " + file());
         }
     }
 

@@ -44,7 +44,7 @@ final class LinksProcess {
                     .filter(line -> line.startsWith(LinksMain.CANNOT_START))
                     .findFirst()
                     .map(line -> ": " + line.substring(LinksMain.CANNOT_START.length()) + ". Their log: ")
-                    .orElse("; their log says why: ");
+                    .orElse(". See their log: ");
             throw Failure.failed("the links between the nodes do not start" + why + log);
         }
     }

@@ -64,7 +64,7 @@ public final class LocalCluster {
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.badInput(refused.getMessage());
         } catch (IOException | UncheckedIOException failed) {
-            throw Failure.failed("cannot make a cluster in " + folder.root() + ": " + failed.getMessage(), failed);
+            throw Failure.failed("cannot create a cluster in " + folder.root() + ": " + failed.getMessage(), failed);
         }
         return open(data);
     }
@@ -91,9 +91,9 @@ public final class LocalCluster {
                 CopiedFolder.refuse(new ClusterFolder(data), config);
                 yield new LocalCluster(new ClusterFolder(data), config, nodeOptions);
             }
-            case Addresses addresses -> throw Failure.badInput("this works only on a cluster of one host, and the nodes of '"
-                    + config.name() + "' have machines of their own " + addresses.byNode()
-                    + ": do it on the node's machine, through whatever runs './holdfast node run' there");
+            case Addresses addresses -> throw Failure.badInput("this command works only on a single-host cluster. The nodes of '"
+                    + config.name() + "' run on separate machines " + addresses.byNode()
+                    + ". On the node's machine, use the service or container that runs './holdfast node run'");
         };
     }
 
@@ -252,7 +252,7 @@ public final class LocalCluster {
         }
         if (!left.isEmpty()) {
             throw Failure.failed("still running after " + within.toSeconds() + " s: " + left
-                    + "; 'node kill' ends them without ceremony");
+                    + ". To kill them, use 'node kill'");
         }
     }
 

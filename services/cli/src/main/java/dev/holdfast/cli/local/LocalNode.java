@@ -107,7 +107,7 @@ public final class LocalNode {
         try {
             machine.markPowerLost();
         } catch (IOException failed) {
-            throw Failure.failed("node " + name + ": the loss of power cannot be noted: " + failed.getMessage(), failed);
+            throw Failure.failed("node " + name + ": cannot record the power loss: " + failed.getMessage(), failed);
         }
     }
 

@@ -38,8 +38,7 @@ public final class Membership {
             NodeConfig made = new NodeConfig(config.with(List.of(node)), node.name());
             Path root = folder.node(node.name()).root();
             if (Files.exists(root) && !Files.exists(folder.node(made.node()).nodeYaml())) {
-                throw Failure.badInput(root + " is there: the folder of the new node is made in its place, so move it away "
-                        + "first");
+                throw Failure.badInput(root + " already exists. Move it away: the new node's folder needs this path");
             }
         } catch (InvalidConfig invalid) {
             throw Failure.badInput(invalid.getMessage());
@@ -63,8 +62,8 @@ public final class Membership {
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.failed(refused.getMessage());
         } catch (IOException | IllegalArgumentException | UncheckedIOException failed) {
-            throw Failure.failed("the log knows " + node.name() + ", but its folder cannot be made: " + failed.getMessage()
-                    + "; see to that, then add the node once more", failed);
+            throw Failure.failed("node " + node.name() + " was added, but its folder cannot be created: " + failed.getMessage()
+                    + ". Fix that, then run 'node add' again", failed);
         }
     }
 
@@ -75,7 +74,7 @@ public final class Membership {
      */
     public void checkRemoving(String node) {
         if (config.reach() instanceof Net && !LocalCluster.open(folder.root()).node(node).processes().isEmpty()) {
-            throw Failure.failed(node + " has running processes on this host: './holdfast node stop " + node + "' first");
+            throw Failure.failed(node + " has running processes on this host. Run './holdfast node stop " + node + "' first");
         }
     }
 
@@ -96,8 +95,8 @@ public final class Membership {
             new ClusterInit(folder).forget(node);
             return aside;
         } catch (IOException | UncheckedIOException failed) {
-            throw Failure.failed("the log knows " + node + " no more, but its folder cannot be moved aside: "
-                    + failed.getMessage() + "; see to that, then remove the node once more", failed);
+            throw Failure.failed("node " + node + " was removed, but its folder cannot be moved aside: "
+                    + failed.getMessage() + ". Fix that, then run 'node remove' again", failed);
         }
     }
 }

@@ -40,7 +40,7 @@ final class PowerPull {
         for (List<NodeProcess> left = take(censuses); !left.isEmpty(); left = take(censuses)) {
             if (NativeCalls.clockNanos(NativeCalls.CLOCK_BOOTTIME) - since > NOTHING_LEFT_WITHIN.toNanos()) {
                 throw Failure.failed("still alive after SIGKILL: " + left
-                        + "; look with 'ps -o pid,stat,wchan,args', a process in state D waits for its disk");
+                        + ". Check with 'ps -o pid,stat,wchan,args'. A process in state D is waiting for its disk");
             }
             left.forEach(process -> process.identity().kill());
             late.addAll(left);

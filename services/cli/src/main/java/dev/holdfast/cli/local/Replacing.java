@@ -42,8 +42,7 @@ public final class Replacing {
                 throw Failure.failed(node + " has running processes on this host: it is not lost");
             }
         } else if (Files.exists(present)) {
-            throw Failure.badInput(present + " is there: the folder for the new machine is made in its place, so move "
-                    + "it away first");
+            throw Failure.badInput(present + " already exists. Move it away: the new machine's folder needs this path");
         }
     }
 
@@ -68,8 +67,8 @@ public final class Replacing {
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.failed(refused.getMessage());
         } catch (IOException | UncheckedIOException failed) {
-            throw Failure.failed("the folder of the new machine cannot be made: " + failed.getMessage()
-                    + "; see to that, then replace the node once more", failed);
+            throw Failure.failed("the folder of the new machine cannot be created: " + failed.getMessage()
+                    + ". Fix that, then run 'node replace' again", failed);
         }
     }
 }

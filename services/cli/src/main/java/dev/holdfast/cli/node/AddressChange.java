@@ -46,8 +46,8 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
             return Optional.empty();
         }
         if (!access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next(state, change))) {
-            throw Failure.failed("the cluster still writes as the release before did, which cannot change an address. When all nodes "
-                    + "run this release: 'holdfast schemas register', then repeat the command");
+            throw Failure.failed("the cluster still uses the schemas of the previous release, which cannot change an address. "
+                    + "Upgrade all nodes, run 'holdfast schemas register', then repeat the command");
         }
         requireUnused(state);
         if (state.node(node).isLive()) {
@@ -67,7 +67,8 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
     void awaitArrival(Duration within) {
         NodeNames.use(config.at(Map.of(node, address)));
         await(() -> servesThere() ? behind(List.of(node)) : Optional.of(node + " does not serve at " + address + " yet"), within,
-                "The address is on the log. Check routes and firewalls. If " + node + " was off or cut off, run on its machine: "
+                "The new address is recorded in the log. Check routes and firewalls. If " + node + " was off or cut off, run on its "
+                        + "machine: "
                         + "holdfast node address " + node + " " + address + " --local; systemctl restart holdfast@" + node);
     }
 
@@ -80,7 +81,8 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
                 .filter(guest -> guest.spec().network() != null && address.equals(guest.spec().address()))
                 .findFirst()
                 .ifPresent(guest -> {
-                    throw Failure.badInput("address '" + address + "' is that of guest " + guest.name() + ": give " + node + " one of its own");
+                    throw Failure.badInput("address '" + address + "' belongs to guest " + guest.name() + ". "
+                            + "Give " + node + " its own address");
                 });
     }
 
@@ -88,7 +90,8 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
         boolean isThere = address.startsWith("127.") || Waiting.until(
                 () -> state().node(node).interfaces().stream().anyMatch(each -> each.has(address)), REPORTED_WITHIN, BETWEEN_LOOKS);
         if (!isThere && state().node(node).interfaces().isEmpty()) {
-            throw Failure.failed(node + " has not named its interfaces yet. After 'schemas register' that takes some minutes: try again later");
+            throw Failure.failed(node + " has not reported its interfaces yet. This takes a few minutes after 'schemas register'. "
+                    + "Try again later");
         }
         if (!isThere) {
             throw Failure.failed("the machine of " + node + " does not have " + address + ". Add it there beside the old one ('ip address add "
@@ -146,7 +149,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
                     .flatMap(topic -> topic.partitions().stream())
                     .toList();
         } catch (ExecutionException failed) {
-            throw Failure.noAnswer("the brokers do not say who is in sync: " + failed.getCause().getMessage());
+            throw Failure.noAnswer("cannot ask the brokers which nodes are in sync: " + failed.getCause().getMessage());
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted");
@@ -155,7 +158,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
 
     private ClusterState state() {
         return new StateReader(access).read().map(PresentState::state).filter(state -> state.settings() != null)
-                .orElseThrow(() -> Failure.noAnswer("the cluster has not decided anything yet"));
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"));
     }
 
     /** Says each new obstacle once. The log may not answer for a moment while a node restarts. */

@@ -40,7 +40,7 @@ final class Drain {
     void run(OperatorCommand.NodeRequest leaving, Duration moving) {
         String node = leaving.node();
         if (!state().node(node).isLive()) {
-            progress.accept(node + " is not live: nothing can be moved in an orderly way");
+            progress.accept(node + " is not live, so its guests cannot be moved by a switchover");
             return;
         }
         Operator.Answer answer = operator.ask(leaving);
@@ -50,9 +50,9 @@ final class Drain {
         progress.accept(answer.text());
         Duration within = moving.plus(longestStop(node));
         if (!Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS)) {
-            throw Failure.failed("still on " + node + " after " + within.toSeconds() + " s: "
+            throw Failure.failed("guests still on " + node + " after " + within.toSeconds() + " s: "
                     + holding(node).stream().map(Drain::reason).collect(Collectors.joining("; "))
-                    + ". The node goes on and takes no guests; 'node stop --no-drain' stops it with its guests");
+                    + ". The node keeps running but accepts no guests. To stop it with its guests, use 'node stop --no-drain'");
         }
     }
 
@@ -69,7 +69,7 @@ final class Drain {
 
     private ClusterState state() {
         return new StateReader(access).read()
-                .orElseThrow(() -> Failure.noAnswer("the cluster has not decided anything yet"))
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"))
                 .state();
     }
 

@@ -7,6 +7,8 @@ import picocli.CommandLine.Command;
 /** Everything about what can certainly not run any more. */
 @Command(
         name = "fence",
-        description = "Say that a node has no power, where the log alone cannot prove it.",
+        description = "Fence a node by hand when the cluster cannot prove that it is off.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast fence confirm a",
         subcommands = {FenceConfirm.class})
 public final class FenceCommand extends Group implements TopCommand {}

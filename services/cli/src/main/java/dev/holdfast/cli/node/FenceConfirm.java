@@ -13,12 +13,16 @@ import picocli.CommandLine.Parameters;
 /** A person's word that a node is off. */
 @Command(
         name = "confirm",
-        description = "Confirm that you have seen the node without power: it counts as fenced, and its guests start "
-                + "elsewhere at once.",
-        footer = "Only if you are certain. A node that is not off may still write to what its guests use.")
+        description = {
+            "Confirm that a node is powered off, so that its guests can start elsewhere.",
+            "The node counts as fenced at once. Use this only if you have seen that it has no power. "
+                    + "A node that is still on may write to data that its guests use.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast fence confirm a --why 'power cable pulled'")
 final class FenceConfirm extends Verb {
 
-    @Parameters(paramLabel = "NODE", description = "The node that has no power.")
+    @Parameters(paramLabel = "NODE", description = "The node that is powered off.")
     private String node;
 
     @Mixin
@@ -28,7 +32,7 @@ final class FenceConfirm extends Verb {
     public Integer call() {
         knownNode(node);
         if (config().reach() instanceof Net && cluster().node(node).isOn()) {
-            throw Failure.failed(node + " has running processes on this host: it is not off");
+            throw Failure.failed(node + " has running processes on this host, so it is not off");
         }
         try (ClusterAccess access = access()) {
             return Change.show(screen(), change.operator(access).ask(new OperatorCommand.ConfirmOff(node)));

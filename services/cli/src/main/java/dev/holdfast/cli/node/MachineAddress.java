@@ -27,14 +27,15 @@ final class MachineAddress {
             }
             for (String other : cluster.nodes()) {
                 if (!other.equals(node) && List.of(given, text).contains(cluster.addressOf(other))) {
-                    throw Failure.badInput("address '" + given + "' is that of node " + other + ": give " + node + " one of its own");
+                    throw Failure.badInput("address '" + given + "' belongs to node " + other + ". Give " + node + " its own address");
                 }
             }
             return text;
         } catch (InvalidConfig invalid) {
             throw Failure.badInput(invalid.getMessage());
         } catch (UnknownHostException unknown) {
-            throw Failure.badInput("address '" + given + "': this machine finds no IPv4 address for that name. Give the address itself");
+            throw Failure.badInput("address '" + given + "': the name does not resolve to an IPv4 address on this machine. "
+                    + "Give the IPv4 address");
         }
     }
 

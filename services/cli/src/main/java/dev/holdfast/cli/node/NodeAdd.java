@@ -29,25 +29,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = {
-            "Add a node to the cluster: it holds copies, runs guests and is fenced as any other.",
-            "It is no voter: it keeps no part of the log, its beats are no testimony, and whether decisions are taken does "
-                    + "not depend on it. The voters stay those that the cluster was made with."
+            "Add a non-voting node to the cluster.",
+            "It holds replicas, runs guests and is fenced like any other node. It stores no part of the log, does not count for the "
+                    + "quorum, and is no witness when another node is fenced. The voters are fixed when the cluster is created.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast node add d                        on a cluster of one host; then './holdfast node start d'",
-            "  ./holdfast node add d --address 10.77.0.14   makes a folder to be moved to that machine",
+            "  ./holdfast node add d                        single-host cluster; then './holdfast node start d'",
+            "  ./holdfast node add d --address 10.77.0.14   creates a folder to move to that machine",
         })
 final class NodeAdd extends Verb {
 
-    @Parameters(paramLabel = "NODE", description = "Its name: small letters, digits and dashes; one that was never used.")
+    @Parameters(paramLabel = "NODE", description = "Name of the node: lowercase letters, digits and dashes. It must be new.")
     private String node;
 
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "Where the other machines reach its machine; for clusters whose nodes have machines of their own. "
-                    + "A name is resolved once, here.")
+            description = "Address of the node's machine. Not for a single-host cluster. A host name is resolved once, on this machine.")
     private String address;
 
     @Mixin
@@ -97,13 +96,13 @@ final class NodeAdd extends Verb {
 
     private void refuseVoter(ClusterConfig config) {
         if (config.isVoter(node)) {
-            throw Failure.badInput(node + " is a voter of the cluster already");
+            throw Failure.badInput(node + " is already a voter of the cluster");
         }
         boolean ownMachines = !(config.reach() instanceof Net);
         if (ownMachines != (address != null)) {
             throw Failure.badInput(ownMachines
-                    ? "--address is missing: the nodes of this cluster have machines of their own"
-                    : "--address " + address + ": all nodes of this cluster are on this host; leave it out");
+                    ? "--address is missing: the nodes of this cluster run on separate machines"
+                    : "--address " + address + ": all nodes of this cluster are on this host. Leave the option out");
         }
     }
 
@@ -116,7 +115,7 @@ final class NodeAdd extends Verb {
         try {
             return new NonVoter(node, greatest + 1, address == null ? null : MachineAddress.of(node, address, config()));
         } catch (IllegalArgumentException invalid) {
-            throw Failure.badInput("no node can be added as that: " + invalid.getMessage());
+            throw Failure.badInput("cannot add the node: " + invalid.getMessage());
         }
     }
 }

@@ -28,23 +28,23 @@ import picocli.CommandLine.Parameters;
         name = "address",
         description = {
             "Move a node to another address.",
-            "Add the address to its machine first, and keep the old one until all nodes have moved. Its guests move away, it restarts "
-                    + "on the new address, and the command returns when it is in sync."
+            "First add the new address to its machine. Keep the old one until all nodes have moved. "
+                    + "The node's guests move away, and it restarts on the new address. The command returns when the node is in sync.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  holdfast node address b 10.1.0.12",
-            "  holdfast node address b 10.1.0.12 --local    only in the files on this machine",
+            "  ./holdfast node address b 10.1.0.12",
+            "  ./holdfast node address b 10.1.0.12 --local   change only the files on this machine",
         })
 final class NodeAddress extends Verb {
 
     @Parameters(index = "0", paramLabel = "NODE", description = "The node.")
     private String node;
 
-    @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its new IPv4 address. A name is resolved once, here.")
+    @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its new IPv4 address. A host name is resolved once, on this machine.")
     private String given;
 
-    @Option(names = "--local", description = "Change only the files on this machine, for when it cannot reach the log.")
+    @Option(names = "--local", description = "Change only the files on this machine. Use this if it cannot reach the log.")
     private boolean local;
 
     @Option(
@@ -63,7 +63,7 @@ final class NodeAddress extends Verb {
         ClusterConfig config = config();
         knownNode(node);
         if (config.reach() instanceof Net) {
-            throw Failure.badInput("all nodes of this cluster are on this host: they have no addresses of their own to change");
+            throw Failure.badInput("all nodes of this cluster are on this host, so their addresses cannot be changed");
         }
         String address = MachineAddress.of(node, given, config);
         AddressFiles files = new AddressFiles(ClusterFile.isIn(data()) ? data() : NodeHere.FOLDERS, config.clusterId());

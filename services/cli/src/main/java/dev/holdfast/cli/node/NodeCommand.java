@@ -7,7 +7,12 @@ import picocli.CommandLine.Command;
 /** Everything about single nodes. */
 @Command(
         name = "node",
-        description = "List, start, stop, drain, kill, add, remove and replace nodes; run one in the foreground; make its key for ssh.",
+        description = "List, start, stop, add, remove and replace nodes.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast node list",
+            "  ./holdfast node maintenance on a",
+        },
         subcommands = {
             NodeList.class,
             NodeRun.class,

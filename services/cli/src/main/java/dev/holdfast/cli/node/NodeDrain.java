@@ -26,24 +26,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drain",
         description = {
-            "Say that a node is about to be stopped, and wait until none of its guests needs it any more.",
-            "It stops nothing itself: whoever runs the node does that then, systemd for example. Until its next incarnation "
-                    + "the node takes no guests."
+            "Move the guests off a node before it is stopped.",
+            "Waits until no guest needs the node. Does not stop the node: you or systemd do that. "
+                    + "The node accepts no guests until it restarts. 'node stop' drains and stops a node in one step.",
         },
-        footer = "'node stop' does both.")
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node drain a")
 final class NodeDrain extends Verb {
 
-    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Its name; or its folder, on its own machine.")
+    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its machine.")
     private String node;
 
     @Option(
             names = "--policy",
             paramLabel = "POLICY",
             defaultValue = "migrate",
-            description = "What becomes of its guests, as for 'node stop'. Default: ${DEFAULT-VALUE}")
+            description = "What happens to its guests, as for 'node stop'. Default: ${DEFAULT-VALUE}")
     private ShutdownPolicy policy;
 
-    @Option(names = "--reboot", description = "It comes back at once; for --policy conditional.")
+    @Option(names = "--reboot", description = "The node will restart at once. Used by --policy conditional.")
     private boolean reboot;
 
     @Option(
@@ -51,7 +52,7 @@ final class NodeDrain extends Verb {
             paramLabel = "DURATION",
             defaultValue = "2m",
             converter = DurationOption.class,
-            description = "How long its guests may take to move, beside their stopGrace. Default: ${DEFAULT-VALUE}")
+            description = "How long its guests may take to move, in addition to their stopGrace. Default: ${DEFAULT-VALUE}")
     private Duration drainTimeout;
 
     @Mixin
@@ -71,7 +72,7 @@ final class NodeDrain extends Verb {
             NodeConfig config = ConfigFile.readNode(folder.nodeYaml());
             // systemd runs ExecStop also after the node has ended, and then sets these (systemd.exec(5)). The log may be gone with it.
             if ("success".equals(System.getenv("SERVICE_RESULT")) && System.getenv("EXIT_CODE") != null) {
-                screen().result(config.node() + " has stopped already.", Fields.of("node", config.node()).and("drained", false));
+                screen().result(config.node() + " has already stopped.", Fields.of("node", config.node()).and("drained", false));
                 return ExitCode.OK;
             }
             return drain(ClusterAccess.asNode(config, folder), config.node());

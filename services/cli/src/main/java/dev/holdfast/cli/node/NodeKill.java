@@ -12,7 +12,9 @@ import picocli.CommandLine.Parameters;
 /** Pulls the plug. */
 @Command(
         name = "kill",
-        description = "Pull the plug: end every process of a node at once, guests included, with no word to anybody.")
+        description = "Simulate a power failure: kill all processes of a node, including its guests.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node kill a")
 final class NodeKill extends Verb {
 
     @Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes to kill, all at the same moment.")
@@ -24,7 +26,7 @@ final class NodeKill extends Verb {
         String names = String.join(", ", nodes);
         screen().result(
                 pulled.killed().isEmpty()
-                        ? names + ": off already."
+                        ? names + ": already off."
                         : "Killed " + names + ": " + pulled.killed().size() + " processes in "
                                 + Span.of(pulled.took()) + ".",
                 Fields.of("nodes", nodes)

@@ -13,7 +13,12 @@ import picocli.CommandLine.Command;
 /** The processes of each node, as this host sees them: works without a quorum, too. */
 @Command(
         name = "list",
-        description = "List the nodes and their processes, as this host sees them. 'status' shows what the log says.")
+        description = {
+            "List the nodes on this host and their processes.",
+            "Works without a quorum. 'status' shows the state of the nodes in the cluster.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node list")
 final class NodeList extends Verb {
 
     private static final Listing<LocalNode> LISTING = new Listing<LocalNode>(NodeList::fields)

@@ -12,7 +12,10 @@ import picocli.CommandLine.Parameters;
 /** Begins or ends a node's maintenance. */
 @Command(
         name = "maintenance",
-        description = "Move every guest off a node and let it take none, also after it was started again, until 'off'.",
+        description = {
+            "Turn maintenance mode of a node on or off.",
+            "In maintenance mode all guests move off the node. It accepts no guests, even after a restart, until you turn the mode off.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node maintenance on a",
@@ -26,7 +29,7 @@ final class NodeMaintenance extends Verb {
         OFF
     }
 
-    @Parameters(index = "0", paramLabel = "on|off", description = "on begins it, off ends it.")
+    @Parameters(index = "0", paramLabel = "on|off", description = "Whether to start or end maintenance.")
     private Switch to;
 
     @Parameters(index = "1", paramLabel = "NODE", description = "The node.")

@@ -24,13 +24,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description = {
-            "Remove a node that was added, for good: what it held counts for nothing any more.",
-            "It has to be stopped or fenced, and must not hold the only copy, or the newest data, of any guest."
+            "Remove a non-voting node permanently.",
+            "The node must be stopped or fenced. It must not hold the only replica or the newest data of any guest.",
+            "The cluster no longer uses its replicas. Its folder is moved aside. Its name cannot be used again.",
         },
-        footer = "Its folder is kept aside. A name that was used once is not used again.")
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node remove d")
 final class NodeRemove extends Verb {
 
-    @Parameters(paramLabel = "NODE", description = "The node; no voter.")
+    @Parameters(paramLabel = "NODE", description = "The node. It must not be a voter.")
     private String node;
 
     @Mixin
@@ -40,7 +42,7 @@ final class NodeRemove extends Verb {
     public Integer call() {
         ClusterConfig config = config();
         if (config.isVoter(node)) {
-            throw Failure.badInput(node + " is a voter, and voters are those that the cluster was made with. If its machine "
+            throw Failure.badInput(node + " is a voter, and voters cannot be removed. If its machine "
                     + "is lost, replace it: './holdfast node replace " + node + "'");
         }
         knownNode(node);
@@ -63,7 +65,7 @@ final class NodeRemove extends Verb {
             }
             Optional<Path> aside = membership.forget(node);
             screen().result(
-                    node + " is no node any more." + aside.map(path -> " Its folder is " + path + " now.").orElse(""),
+                    node + " is removed." + aside.map(path -> " Its folder was moved to " + path + ".").orElse(""),
                     Fields.of("node", node)
                             .and("accepted", true)
                             .and("answer", answer == null ? "the log knew it no more" : answer.text())

@@ -31,11 +31,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replace",
         description = {
-            "Have another machine take the place of one that is lost for good, with all that was on its disk.",
-            "The node must be fenced. Its copies are forgotten, the old machine is refused for ever, and a folder is "
-                    + "made for the new one, which gets copies before it may own a guest that has data."
+            "Replace the lost machine of a node with a new one.",
+            "The node must be fenced. The cluster forgets its replicas and refuses the old machine permanently. "
+                    + "The command creates a folder for the new machine. That machine must receive a replica before it can run a guest "
+                    + "that has data.",
+            "Do not start the old machine again. You can still copy data from its disk by hand.",
         },
-        footer = "Do not start the old machine again. Its disk may be looked at, and what is on it saved by hand.")
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node replace b")
 final class NodeReplace extends Verb {
 
     @Parameters(paramLabel = "NODE", description = "The node whose machine is lost.")
@@ -73,7 +76,7 @@ final class NodeReplace extends Verb {
                     : "move " + data().resolve(node) + " to the machine " + config.addressOf(node)
                             + " and run there: ./holdfast node run FOLDER/" + node;
             screen().result(
-                    aside.map(path -> "The folder of the machine before is " + path + " now.\n").orElse("")
+                    aside.map(path -> "The old machine's folder was moved to " + path + ".\n").orElse("")
                             + "Next: " + next,
                     Fields.of("id", answer.id())
                             .and("target", answer.target())
@@ -93,8 +96,8 @@ final class NodeReplace extends Verb {
         Operator.Answer answer = change.operator(access).change(
                 present.next(present.version(), present.timing(), change.who(), change.why()).withKey(node, key));
         if (!answer.accepted()) {
-            throw Failure.failed("the log knows the new machine, but not its key: " + answer.text()
-                    + "; replace the node once more");
+            throw Failure.failed("the new machine is recorded, but its key is not: " + answer.text()
+                    + ". Run 'node replace' again");
         }
         screen().progress(answer.text());
     }
@@ -108,11 +111,11 @@ final class NodeReplace extends Verb {
                 }
             }
         } catch (ExecutionException | KafkaException failed) {
-            throw Failure.failed("the log knows the new machine, but the brokers do not give up the old one: "
-                    + failed.getMessage() + "; replace the node once more", failed);
+            throw Failure.failed("the new machine is recorded, but the brokers could not remove the old one from their quorum: "
+                    + failed.getMessage() + ". Run 'node replace' again", failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted; replace the node once more");
+            throw Failure.failed("interrupted. Run 'node replace' again");
         }
     }
 }

@@ -14,14 +14,19 @@ import picocli.CommandLine.Parameters;
 /** A node's supervisor in the foreground. */
 @Command(
         name = "run",
-        description = "Run one node of a cluster of machines until SIGTERM, which stops it in an orderly way.",
+        description = {
+            "Run a node in the foreground on its own machine.",
+            "Use this in a container or a systemd unit. SIGTERM stops the node cleanly; allow 60 s for that. "
+                    + "'./holdfast init' creates the node's folder. It must be on a local disk and on no other machine.",
+            "With --service, each part of the node runs in its own process or container and can be restarted alone. "
+                    + "Start 'guard' first: it is the parent of all guests. Then start broker, heartbeat, recovery, replication and "
+                    + "quorum. All parts must see each other's processes and share the node's folder, its address and the folder for "
+                    + "temporary files.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "For a container or a systemd unit on the node's machine. The folder is one of those that './holdfast init'",
-            "made; it must be on a local disk and on no other machine. Allow it 60 s to stop.",
-            "",
-            "With --service the parts of a node run in processes, or containers, of their own, which may be restarted one by",
-            "one: first 'guard', the parent of all guests, then each of broker, heartbeat, recovery, replication and quorum.",
-            "They see each other's processes and share the node's folder, its address and the folder for temporary files.",
+            "  ./holdfast node run /var/lib/holdfast/a",
+            "  ./holdfast node run /var/lib/holdfast/a --service guard",
         })
 final class NodeRun extends Verb {
 
@@ -30,7 +35,7 @@ final class NodeRun extends Verb {
     @Parameters(paramLabel = "FOLDER/NODE", description = "The folder of the node, which holds its node.yaml.")
     private Path folder;
 
-    @Option(names = "--heap", paramLabel = "SIZE", description = "Largest heap of the node, for example 512m. Default: 256m")
+    @Option(names = "--heap", paramLabel = "SIZE", description = "Maximum heap of the node, for example 512m. Default: 256m")
     private String heap;
 
     @Option(names = "--service", paramLabel = "NAME", split = ",", description = {

@@ -19,10 +19,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ssh-key",
         description = {
-            "Make the key with which a node replicates over ssh, and print the lines that the other machines need.",
-            "One lets the key in, for replication only, one is this machine's host key. A key that is there already stays.",
+            "Create a node's SSH key for replication and print the lines for other machines.",
+            "The authorized_keys line allows replication only. The known hosts line holds this machine's host key. "
+                    + "An existing key is kept.",
+            "Run this on the node's machine. It changes nothing outside the node's folder.",
         },
-        footer = "Run it on the node's own machine. It changes nothing outside the node's folder.")
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node ssh-key /var/lib/holdfast/a")
 final class NodeSshKey extends Verb {
 
     @Parameters(paramLabel = "FOLDER/NODE", description = "The folder of the node, which holds its node.yaml.")
@@ -39,7 +42,7 @@ final class NodeSshKey extends Verb {
     public Integer call() {
         NodeFolder node = new NodeFolder(folder);
         if (!Files.exists(node.nodeYaml())) {
-            throw Failure.badInput("no node in " + node.root() + ": './holdfast init' makes the folders of a cluster");
+            throw Failure.badInput("no node in " + node.root() + ". Create the folders of a cluster with './holdfast init'");
         }
         try {
             show(ReplicationKey.of(ConfigFile.readNode(node.nodeYaml()), node));
@@ -59,10 +62,10 @@ final class NodeSshKey extends Verb {
                 """
                 %s %s. On every other machine add
 
-                to authorized_keys of the account that replication.user in this node's node.yaml names:
+                to authorized_keys of the replication account (replication.user in this node's node.yaml):
                 %s
 
-                to the known hosts of the node there (here they are %s):
+                to the known hosts file of its node (on this machine it is %s):
                 %s""".formatted(
                         made ? "Made" : "Found", key.privateKey(), authorized, key.knownHosts(), known),
                 Fields.of("keyFile", key.privateKey().toString())

@@ -15,7 +15,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Switches nodes on. */
-@Command(name = "start", description = "Start a node that is down, on the data it has. It joins by itself.")
+@Command(
+        name = "start",
+        description = {
+            "Start stopped nodes on this host.",
+            "Each node keeps its data and rejoins the cluster by itself.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast node start a")
 final class NodeStart extends Verb {
 
     @Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes to start.")
@@ -44,7 +51,7 @@ final class NodeStart extends Verb {
         }
         String names = String.join(", ", nodes);
         screen().result(
-                (started.isEmpty() ? names + ": on already." : "Started: " + String.join(", ", started) + ".")
+                (started.isEmpty() ? names + ": already on." : "Started: " + String.join(", ", started) + ".")
                         + awaited.map(text -> " " + text + ".").orElse(""),
                 Fields.of("nodes", nodes).and("started", started).and("joined", !noWait && quorum));
         return ExitCode.OK;

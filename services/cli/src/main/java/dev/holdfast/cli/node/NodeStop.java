@@ -26,33 +26,39 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "stop",
         description = {
-            "Stop a node in an orderly way: its guests move to other nodes first, without loss, or as --policy says.",
-            "While guests still need it, or the log cannot tell, it goes on and the command fails; --no-drain stops it "
-                    + "all the same."
+            "Move the guests off a node, then stop it.",
+            "By default the guests move without data loss; see --policy. If guests still need the node, or the log does not answer, the "
+                    + "command fails and the node keeps running. --no-drain stops it anyway.",
+            "To stop a node that has its own machine, run the command there and give the node's folder. "
+                    + "Its service manager sees a clean exit.",
         },
-        footer = "A node on a machine of its own is stopped there, by its folder. What runs it as a service takes that for an "
-                + "orderly end.")
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast node stop a",
+            "  ./holdfast node stop /var/lib/holdfast/a --policy freeze",
+        })
 final class NodeStop extends Verb {
 
-    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Its name; or its folder, on its own machine.")
+    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its machine.")
     private String node;
 
     @Option(
             names = "--no-drain",
-            description = "Do not move its guests first: they end with it, and start elsewhere if the log allows.")
+            description = "Do not move its guests first. They stop with the node, and start elsewhere if that is safe.")
     private boolean noDrain;
 
     @Option(
             names = "--policy",
             paramLabel = "POLICY",
             defaultValue = "migrate",
-            description = "What becomes of its guests. migrate: they move, and it waits for those that no node can take. "
-                    + "failover: those that no node can take stop, and are recovered elsewhere. freeze: all stop, and "
-                    + "start there again when it is back. conditional: freeze with --reboot, failover without. "
+            description = "What happens to its guests. migrate: move them, and wait if no node can take one. "
+                    + "failover: move them; a guest that no node can take stops and is recovered elsewhere. "
+                    + "freeze: stop them, and start them on this node when it is back. "
+                    + "conditional: freeze with --reboot, failover without. "
                     + "Default: ${DEFAULT-VALUE}")
     private ShutdownPolicy policy;
 
-    @Option(names = "--reboot", description = "It comes back at once; for --policy conditional.")
+    @Option(names = "--reboot", description = "The node will restart at once. Used by --policy conditional.")
     private boolean reboot;
 
     @Option(
@@ -60,7 +66,7 @@ final class NodeStop extends Verb {
             paramLabel = "DURATION",
             defaultValue = "2m",
             converter = DurationOption.class,
-            description = "How long its guests may take to move, beside their stopGrace. Default: ${DEFAULT-VALUE}")
+            description = "How long its guests may take to move, in addition to their stopGrace. Default: ${DEFAULT-VALUE}")
     private Duration drainTimeout;
 
     @Option(
@@ -117,7 +123,7 @@ final class NodeStop extends Verb {
     }
 
     private int offAlready(String name) {
-        screen().result(name + ": off already.", Fields.of("node", name).and("stopped", false));
+        screen().result(name + ": already off.", Fields.of("node", name).and("stopped", false));
         return ExitCode.OK;
     }
 

@@ -65,7 +65,7 @@ public final class Invitation implements AutoCloseable {
             Channel next = left > 0 ? proven.poll(left, TimeUnit.NANOSECONDS) : null;
             if (next == null) {
                 close();
-                throw Failure.failed("the code has expired, and nothing was changed. Begin again for a new code");
+                throw Failure.failed("the code has expired, and nothing was changed. Run the command again to get a new code");
             }
             return next;
         } catch (InterruptedException ending) {
@@ -98,7 +98,7 @@ public final class Invitation implements AutoCloseable {
         } catch (IOException stranger) {
             Channel.close(socket);
             if (warnings.tryAcquire()) {
-                warn.accept("Refused " + socket.getInetAddress().getHostAddress() + ": it did not prove the code.");
+                warn.accept("Refused " + socket.getInetAddress().getHostAddress() + ": it did not give the correct code.");
             }
         } finally {
             deadline.cancel(false);

@@ -21,21 +21,27 @@ import picocli.CommandLine.Parameters;
 /** Where the copies of guests are and how old, and what diverged. */
 @Command(
         name = "replicas",
-        description = "Show the copies of guests: one line for each target, and what diverged.",
-        subcommands = ReplicasDrop.class,
+        description = {
+            "Show the replicas of guests, their age and any divergent branches.",
+            "AGE is how far a replica lags behind the newest heartbeat of the guest's node. "
+                    + "AGE, LAST SUCCESS and NEXT use that node's clock. SENDING shows a transfer that takes longer than 5 s: its last "
+                    + "reported progress, its speed and its duration.",
+            "A divergent branch holds data that was not replicated before another node took over. "
+                    + "It is in volumes/GUEST/aside/NAME on the old node, and you can read it without a cluster. "
+                    + "Only 'replicas drop' or the guest's replication.keepDivergent deletes it.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "AGE is how much of the owner's time a copy lags behind the owner's newest beat; LAST SUCCESS and NEXT are",
-            "times of the owner too. SENDING is a transfer under way that takes longer than 5 s: how far it is as of the",
-            "owner's last word, how fast, and for how long. A divergent branch is what never left a node before another one",
-            "took over; it is in volumes/GUEST/aside/NAME of that node, with or without a cluster, and goes only by",
-            "'replicas drop' or the guest's replication.keepDivergent.",
-        })
+            "  ./holdfast replicas",
+            "  ./holdfast replicas shop-db --divergent",
+        },
+        subcommands = ReplicasDrop.class)
 public final class ReplicasCommand extends Verb implements TopCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "GUEST", description = "Of this guest only. Default: of all")
+    @Parameters(arity = "0..1", paramLabel = "GUEST", description = "Show only this guest. Default: all guests")
     private String guest;
 
-    @Option(names = "--divergent", description = "Divergent branches only; with -o tsv they are shown in no other way.")
+    @Option(names = "--divergent", description = "Show only divergent branches. -o tsv shows them only with this option.")
     private boolean divergent;
 
     @Override

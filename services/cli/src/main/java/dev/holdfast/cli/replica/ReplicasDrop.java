@@ -11,17 +11,21 @@ import picocli.CommandLine.Parameters;
 /** Deletes what diverged. */
 @Command(
         name = "drop",
-        description = "Delete a divergent branch for good.",
-        footer = "It may be the only copy of what it holds: look into it first. Nothing brings it back.")
+        description = {
+            "Delete a divergent branch permanently.",
+            "The branch may be the only copy of its data, so check it first. You cannot undo this.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast replicas drop shop-db a NAME")
 final class ReplicasDrop extends Verb {
 
     @Parameters(index = "0", paramLabel = "GUEST", description = "The guest.")
     private String guest;
 
-    @Parameters(index = "1", paramLabel = "NODE", description = "The node that keeps it.")
+    @Parameters(index = "1", paramLabel = "NODE", description = "The node that has the branch.")
     private String node;
 
-    @Parameters(index = "2", paramLabel = "NAME", description = "Its name there, as 'replicas' shows it.")
+    @Parameters(index = "2", paramLabel = "NAME", description = "Name of the branch, as 'replicas' shows it.")
     private String name;
 
     @Mixin

@@ -7,7 +7,9 @@ import picocli.CommandLine.Command;
 /** Everything about when guests are copied. */
 @Command(
         name = "replicate",
-        description = "Copy a guest to the other nodes now, or pause and resume its replication.",
+        description = "Replicate a guest now, or pause and resume its replication.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast replicate now shop-db",
         subcommands = {
             ReplicateNow.class,
             ReplicatePause.class,

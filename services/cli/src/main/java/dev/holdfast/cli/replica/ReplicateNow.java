@@ -29,8 +29,12 @@ import picocli.CommandLine.Parameters;
 /** Has a guest copied at once and says what came of it at each target. */
 @Command(
         name = "now",
-        description = "Take a snapshot of a running guest now, send it to its targets and say what came of it.",
-        footer = "Ends with 0 if every target has it. One that fails is tried again; 'replicas' shows when.")
+        description = {
+            "Take a snapshot of a running guest and send it to its targets.",
+            "Exits with 0 if every target has the snapshot. A failed transfer is retried; 'replicas' shows when.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast replicate now shop-db")
 final class ReplicateNow extends Verb {
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -50,7 +54,7 @@ final class ReplicateNow extends Verb {
             paramLabel = "DURATION",
             defaultValue = "60s",
             converter = DurationOption.class,
-            description = "How long to wait for the copies. Default: ${DEFAULT-VALUE}")
+            description = "How long to wait for the transfers. Default: ${DEFAULT-VALUE}")
     private Duration limit;
 
     @Mixin
@@ -87,8 +91,8 @@ final class ReplicateNow extends Verb {
             throw Failure.failed("no snapshot was taken: " + copy.dropped());
         }
         if (copy.taken() == null) {
-            throw Failure.failed("asked for, but no snapshot was taken within " + Span.of(limit)
-                    + "; './holdfast replicas " + guest + "' shows what becomes of it");
+            throw Failure.failed("the request was accepted, but no snapshot was taken within " + Span.of(limit)
+                    + ". Check with './holdfast replicas " + guest + "'");
         }
         screen().progress(guest + " snapshot " + SnapshotText.of(copy.taken().snapshot()) + " taken on "
                 + copy.taken().node() + ", guest paused " + copy.taken().pauseMs() + " ms"

@@ -8,11 +8,13 @@ import picocli.CommandLine.Command;
 /** Has a guest copied no more. */
 @Command(
         name = "pause",
-        description = "Copy a running guest no more, also after a failover, until 'resume'.",
-        footer = {
-            "What a failover loses grows for as long: 'status' warns. A copy that 'replicate now' asks for, and the last",
-            "increment of a guest that moves, are made all the same.",
-        })
+        description = {
+            "Pause the replication of a guest until 'replicate resume'.",
+            "The pause also lasts through a failover. The longer it lasts, the more data a failover loses; 'status' warns about this. "
+                    + "'replicate now' and the last transfer of a switchover still work.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast replicate pause shop-db --why 'bulk load'")
 final class ReplicatePause extends GuestChange {
 
     @Override

@@ -6,7 +6,14 @@ import dev.holdfast.view.read.Operator;
 import picocli.CommandLine.Command;
 
 /** Has a guest copied again. */
-@Command(name = "resume", description = "Copy a guest again: once at once, then as its specification says.")
+@Command(
+        name = "resume",
+        description = {
+            "Resume the replication of a guest.",
+            "Replicates the guest at once, then at its normal interval.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast replicate resume shop-db")
 final class ReplicateResume extends GuestChange {
 
     @Override

@@ -99,7 +99,7 @@ public final class AccessLog {
             return edited.equals(present) ? present : write(edited, what);
         });
         if (!Attempt.patiently(this::read).equals(next)) {
-            throw Failure.failed("somebody else changed the access list at the same time: run the command again");
+            throw Failure.failed("another command changed the access list at the same time. Run this command again");
         }
         List<String> behind = await(next);
         progress.accept("access list " + next.version() + ": " + what
@@ -127,8 +127,8 @@ public final class AccessLog {
         List<String> behind = await(list);
         if (!behind.isEmpty()) {
             throw Failure.failed("access list " + list.version() + " has not reached " + String.join(", ", behind)
-                    + ". Every node has to be on and run this release: see to that, then run the command again. For a machine "
-                    + "that is lost: './holdfast security revoke --node " + behind.getFirst() + "'");
+                    + ". Make sure that every node is on and runs this release, then run the command again. "
+                    + "For a lost machine, run './holdfast security revoke --node " + behind.getFirst() + "'");
         }
     }
 

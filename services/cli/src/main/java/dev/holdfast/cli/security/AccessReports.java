@@ -50,10 +50,10 @@ public final class AccessReports {
         }
         boolean ended = now.isAfter(report.end());
         return Optional.of(new Finding(Finding.Area.NODE, node, ended,
-                "A certificate of node " + node + (ended ? " ended at " : " ends at ") + report.end(),
+                "A certificate of node " + node + (ended ? " expired at " : " expires at ") + report.end(),
                 report.renews()
-                        ? "the node should have renewed it: see its clock and its log"
-                        : "'./holdfast security authority renew' makes all nodes renew theirs by themselves"));
+                        ? "the node should have renewed it. Check its clock and its log"
+                        : "'./holdfast security authority renew' turns on automatic renewal for all nodes"));
     }
 
     public static Optional<Finding> authority(Collection<AccessReport> reports, Instant now) {

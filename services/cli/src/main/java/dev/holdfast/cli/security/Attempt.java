@@ -28,7 +28,7 @@ public interface Attempt<T> {
             Throwable cause = failed instanceof ExecutionException ? failed.getCause() : failed;
             String text = "cannot " + what + ": " + Reason.of(cause);
             throw cause instanceof RetriableException
-                    ? Failure.noAnswer(text + ". './holdfast status' says whether the cluster is up")
+                    ? Failure.noAnswer(text + ". Check with './holdfast status' that the cluster is up")
                     : Failure.failed(text, failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();

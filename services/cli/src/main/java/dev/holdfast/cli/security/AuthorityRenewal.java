@@ -46,7 +46,7 @@ public final class AuthorityRenewal {
             return false;
         }
         if (!AuthorityFiles.isInUse(present)) {
-            throw Failure.failed("the nodes do not use the new authority yet: './holdfast security authority renew' first");
+            throw Failure.failed("the nodes do not use the new authority yet. Run './holdfast security authority renew' first");
         }
         log.requireEverywhere(present);
         log.change("the old authority is retired",
@@ -62,7 +62,7 @@ public final class AuthorityRenewal {
         }
         AccessList list = log.read();
         if (!holdsKey(list)) {
-            throw Failure.failed("the key of the cluster's authority is not in " + files.secrets().folder() + ": do this "
+            throw Failure.failed("the key of the cluster's authority is not in " + files.secrets().folder() + ". Run this command "
                     + (list.authorityNode().isEmpty() ? "in the folder that holds it" : "on node " + list.authorityNode())
                     + ". If that key is lost, './holdfast security authority renew' makes a new one here");
         }

@@ -36,7 +36,7 @@ public final class People {
             throw Failure.badInput("USER '" + typed + "': must start with a letter and have at most 30 of a-z, digits and dashes");
         }
         if (name.equals(NodeCertificate.ISSUER) || Stream.of(ServiceName.values()).map(String::valueOf).anyMatch(name::equals)) {
-            throw Failure.badInput("USER '" + typed + "': is the name of a part of the cluster; take another");
+            throw Failure.badInput("USER '" + typed + "': this name is reserved for a cluster service. Choose another");
         }
         return name;
     }
@@ -84,7 +84,7 @@ public final class People {
         Admin admin = log.access().admin();
         if (!ClusterSecrets.USERS.contains(name)) {
             known(name);
-            Attempt.to("take the rights of " + name,
+            Attempt.to("remove the access rules of " + name,
                     () -> admin.deleteAcls(AccessRules.ofPerson(name).stream().map(AclBinding::toFilter).toList()).all().get());
         }
         Attempt.to("remove " + name, () -> {
@@ -96,6 +96,6 @@ public final class People {
 
     private Person known(String name) {
         return Optional.ofNullable(log.read().people().get(name)).orElseThrow(() -> Failure.badInput(
-                "USER '" + name + "': is nobody with a name of their own; './holdfast security user list' shows who is"));
+                "USER '" + name + "': no person has this name. List the users with './holdfast security user list'"));
     }
 }

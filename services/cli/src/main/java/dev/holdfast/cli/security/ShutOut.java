@@ -29,10 +29,10 @@ public final class ShutOut {
     /** @throws Failure if the cluster, or this command, could not go on without the node */
     public void requireDispensable(String node) {
         if (log.nodeHere().equals(node)) {
-            throw Failure.badInput("--node " + node + ": that is this machine; do it on another one");
+            throw Failure.badInput("--node " + node + ": that is this machine. Run the command on another one");
         }
         ClusterState state = new StateReader(log.access()).read()
-                .orElseThrow(() -> Failure.noAnswer("the cluster has not decided anything yet"))
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"))
                 .state();
         if (!state.settings().nodeKeys().containsKey(node)) {
             throw Failure.badInput("--node '" + node + "': must be one of " + String.join(", ", state.settings().nodeKeys().keySet()));
@@ -43,7 +43,7 @@ public final class ShutOut {
                 .toList();
         if (!Majority.reached(left.size(), voters.size())) {
             throw Failure.failed("without " + node + ", " + left.size() + " of " + voters.size()
-                    + " voters are live, and every guest would stop: bring the others back first");
+                    + " voters are live, and every guest would stop. Start the other voters first");
         }
     }
 
@@ -61,12 +61,12 @@ public final class ShutOut {
                 authority.renew();
             }
             authority.retire();
-            log.say("Computers that are no nodes need the new " + log.files().secrets().authority()
+            log.say("Computers that are not nodes need the new " + log.files().secrets().authority()
                     + ". Change every password that was kept on " + node + ": './holdfast security password USER'");
         }
         log.say("Keys that were copied to that machine by hand stay valid: see 'When something is stolen' in security.md");
         if (!list.encryptedCopies()) {
-            log.say("Copies are still taken from anyone: './holdfast security enable' ends that");
+            log.say("Nodes still accept replicas from any sender. To stop that, run './holdfast security enable'");
         }
     }
 }

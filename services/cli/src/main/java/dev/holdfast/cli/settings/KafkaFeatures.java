@@ -18,7 +18,7 @@ final class KafkaFeatures {
     static String raise(ClusterConfig config, ClusterFolder folder) {
         try (ClusterAccess access = ClusterAccess.asAdministrator(config, folder)) {
             Map<String, Short> raised = FeatureLevels.raise(access.admin());
-            return raised.isEmpty() ? "" : "Kafka's features are those of this release now: " + raised;
+            return raised.isEmpty() ? "" : "Kafka's feature levels were raised to this release: " + raised;
         } catch (ExecutionException refused) {
             return stay(refused.getCause().getMessage());
         } catch (KafkaException | Failure noAnswer) {
@@ -30,7 +30,7 @@ final class KafkaFeatures {
     }
 
     private static String stay(String why) {
-        return "Kafka's features stay those of an older release, which does no harm: " + why
-                + ". Once that is seen to, 'schemas register' raises them";
+        return "Kafka's feature levels stay at an older release. This does no harm. Reason: " + why
+                + ". To raise them, fix that and run 'schemas register' again";
     }
 }

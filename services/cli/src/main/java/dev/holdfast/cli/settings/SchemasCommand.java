@@ -7,6 +7,11 @@ import picocli.CommandLine.Command;
 /** The schemas of the records on the log, and their ids. */
 @Command(
         name = "schemas",
-        description = "Show the schemas of what is on the log with their ids; put those of a new release in force.",
+        description = "List the record schemas, or activate those of a new release.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast schemas list",
+            "  ./holdfast schemas register",
+        },
         subcommands = {SchemasList.class, SchemasRegister.class})
 public final class SchemasCommand extends Group implements TopCommand {}

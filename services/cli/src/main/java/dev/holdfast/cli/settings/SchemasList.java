@@ -18,11 +18,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description = {
-            "List the schemas that this build knows, and the id by which the cluster's values name each.",
-            "Without a registry an id is derived from the content of the schema; with one it is what the registry gave, as it "
-                    + "stands on the log. The registry is not asked. Values are written with the newest one of each subject that is "
-                    + "in force; 'schemas register' puts those of a new release in force."
-        })
+            "List the schemas of this release and their ids.",
+            "Without a registry, an id is derived from the schema's content. With one, it is the registry's id as recorded in the log; "
+                    + "this command does not contact the registry.",
+            "Nodes write with the newest schema in force for each subject. 'schemas register' puts the schemas of a new release in force.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast schemas list")
 final class SchemasList extends Verb {
 
     /** @param inForce null if it is not in force */

@@ -33,18 +33,23 @@ import picocli.CommandLine.Option;
 @Command(
         name = "register",
         description = {
-            "Put the schemas of this release in force, once all nodes run it: from then on they write with them.",
-            "Until then they write with those of the release before, which every node can read, and a node can go back to it. It "
-                    + "is refused while a node does not know them. Kafka's own features are raised with them.",
-            "In a cluster with a registry they are registered there first, and the log keeps the ids it gives; nodes never ask "
-                    + "the registry."
+            "Activate the schemas of this release after all nodes are upgraded.",
+            "Until then, nodes write with the schemas of the previous release, so you can still downgrade a node. "
+                    + "The command is refused while a node does not know the new schemas. It also raises Kafka's feature levels.",
+            "If the cluster has a registry, the schemas are registered there first and the log records their ids. "
+                    + "Nodes never contact the registry.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast schemas register",
+            "  ./holdfast schemas register --without c   node c is off",
         })
 final class SchemasRegister extends Verb {
 
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
 
     @Option(names = "--without", paramLabel = "NODE", description = {
-        "Do not ask this node, which is off: it will not begin before it is upgraded. May be repeated."})
+        "Skip this node because it is off. It cannot start until it is upgraded. May be repeated."})
     private List<String> without = List.of();
 
     @Override
@@ -55,7 +60,7 @@ final class SchemasRegister extends Verb {
         try (ClusterAccess access = access()) {
             without.forEach(node -> requireOff(access, node));
             RegisteredSchemas before = access.registeredSchemas().orElseThrow(() -> Failure.noAnswer(
-                    "the first bring-up was not completed: './holdfast up' takes it up again"));
+                    "the first start of the cluster did not finish. Run './holdfast up' to continue"));
             requireAllNodesKnow(config, newest(before, catalogue));
             RegisteredSchemas given = config.registryUrl()
                     .map(url -> registeredAt(url, catalogue, before.version() + 1))
@@ -86,7 +91,7 @@ final class SchemasRegister extends Verb {
                 .filter(NodeState::mayRunWhatItNames)
                 .ifPresent(known -> {
                     throw Failure.failed("node " + node + " is " + known.liveness().name().toLowerCase(Locale.ROOT)
-                            + " by the word of the log, and cannot be left out: stop it first. Nothing was written");
+                            + " according to the log, so it cannot be skipped. Stop it first. Nothing was written");
                 });
     }
 
@@ -126,9 +131,9 @@ final class SchemasRegister extends Verb {
 
     private static void requireKnown(String node, PublishedSchema schema, Optional<NodeHttp.Answer> answer) {
         if (answer.isEmpty()) {
-            throw Failure.failed("node " + node + " does not say whether it knows " + schema.subject() + " version "
-                    + schema.version() + ": start it with this release first; or, if it is off, leave it out by '--without " + node
-                    + "', and upgrade it before it is started. Nothing was written");
+            throw Failure.failed("node " + node + " did not answer whether it knows " + schema.subject() + " version "
+                    + schema.version() + ". Start it with this release. If it is off, you can skip it with '--without " + node
+                    + "' and upgrade it before its next start. Nothing was written");
         }
         if (answer.get().status() != 200) {
             throw Failure.failed("node " + node + " runs an older release, which cannot read " + schema.subject() + " version "
@@ -146,7 +151,7 @@ final class SchemasRegister extends Verb {
                         READ_WITHIN);
                 if (!reads) {
                     throw Failure.noAnswer("node " + node + " has not read the registry's new ids within " + READ_WITHIN.toSeconds()
-                            + " s: see to it, then register once more. Nothing is in force yet");
+                            + " s. Check the node, then run 'schemas register' again. Nothing is in force yet");
                 }
             }
         }
@@ -172,8 +177,8 @@ final class SchemasRegister extends Verb {
                 fresh.add(each);
             } else if (known.id() != each.id()) {
                 throw Failure.failed("the registry gives the id " + each.id() + " to " + each.subject() + " version "
-                        + each.version() + ", and values on the log carry " + known.id() + " for it: it is another registry, or it "
-                        + "lost its data. Nothing was written");
+                        + each.version() + ", but the log uses id " + known.id() + ". This is another registry, or it lost its data. "
+                        + "Nothing was written");
             }
         }
         return fresh;
@@ -187,10 +192,10 @@ final class SchemasRegister extends Verb {
         } catch (IllegalArgumentException unusable) {
             throw Failure.failed(unusable.getMessage(), unusable);
         } catch (ExecutionException failed) {
-            throw Failure.noAnswer("it could not be written to the log: " + failed.getCause().getMessage());
+            throw Failure.noAnswer("cannot write the schemas to the log: " + failed.getCause().getMessage());
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted; register once more");
+            throw Failure.failed("interrupted. Run 'schemas register' again");
         }
     }
 }

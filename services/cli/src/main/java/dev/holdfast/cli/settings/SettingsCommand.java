@@ -8,5 +8,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "settings",
         description = "Show and change the cluster's settings.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast settings show",
+            "  ./holdfast settings set --profile careful",
+        },
         subcommands = {SettingsShow.class, SettingsSet.class})
 public final class SettingsCommand extends Group implements TopCommand {}

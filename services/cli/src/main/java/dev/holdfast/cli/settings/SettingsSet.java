@@ -28,17 +28,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Change the timing while the cluster runs: a profile, single values, or values on top of a profile.",
-            "It is a new version of the settings. No guest is stopped: each node takes it on with one of its next "
-                    + "beats. It is judged by the longest that its own beats have named, so a shorter timing "
-                    + "makes its failover faster when it has joined anew. What is not safe is refused with the "
-                    + "arithmetic; so is a change while a node still runs the version before."
+            "Change the timing of a running cluster.",
+            "Give a profile, single values, or both. This creates a new version of the settings. "
+                    + "No guest stops: each node applies the version with one of its next heartbeats.",
+            "Fencing uses the longest timing that a node has reported since it joined. A shorter timing therefore speeds up failover "
+                    + "only after the node rejoins.",
+            "Unsafe values are refused, with the calculation. A change is also refused while a node still runs the previous version.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast settings set --profile careful --why 'slow disks until Friday'",
-            "  ./holdfast settings set lease=12s wd=5s --check     says what would happen, and changes nothing",
-            "  ./holdfast settings set --profile fast --base 3     refused unless version 3 is in force",
+            "  ./holdfast settings set lease=12s wd=5s --check   only show what would change",
+            "  ./holdfast settings set --profile fast --base 3   refused unless version 3 is in force",
         })
 final class SettingsSet extends Verb {
 
@@ -50,16 +51,16 @@ final class SettingsSet extends Verb {
             description = "beat, lease, wd, feed and margin as durations, rho as a fraction.")
     private List<String> assignments = new ArrayList<>();
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "All values of fast, default or careful.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: fast, default or careful.")
     private String profile;
 
-    @Option(names = "--check", description = "Only say what would happen.")
+    @Option(names = "--check", description = "Only show what would change.")
     private boolean check;
 
     @Option(
             names = "--base",
             paramLabel = "VERSION",
-            description = "The version that was looked at. Default: the one in force")
+            description = "Refuse the change unless this version is in force. Default: the current version")
     private Long base;
 
     @Mixin
@@ -68,7 +69,7 @@ final class SettingsSet extends Verb {
     @Override
     public Integer call() {
         if (profile == null && assignments.isEmpty()) {
-            throw Failure.badInput("nothing is to be changed: name a --profile, or values such as lease=12s");
+            throw Failure.badInput("nothing to change. Give --profile or a value such as lease=12s");
         }
         try (ClusterAccess access = access()) {
             SettingsReader reader = new SettingsReader(access);
@@ -124,7 +125,7 @@ final class SettingsSet extends Verb {
         if (stale || !notYet.isEmpty()) {
             return refused(present, next.timing(), stale
                     ? "version " + present.version() + " is in force, not " + (next.version() - 1)
-                    : String.join(", ", notYet) + " do not run version " + present.version() + " yet: ask again later");
+                    : String.join(", ", notYet) + " do not run version " + present.version() + " yet. Try again later");
         }
         String answer = "would be accepted as version " + next.version();
         if (screen().isJson()) {
@@ -166,6 +167,6 @@ final class SettingsSet extends Verb {
         screen().progress(all
                 ? "every live node runs version " + version
                 : String.join(", ", reader.notYet(version)) + " do not run version " + version
-                        + " yet, and are judged by what their own beats say");
+                        + " yet. Until they do, fencing uses the timing in their own heartbeats");
     }
 }

@@ -13,14 +13,16 @@ import picocli.CommandLine.Command;
 /** Prints the settings in force. */
 @Command(
         name = "show",
-        description = "Print the settings in force, and what each node runs by its own last beat.",
-        footerHeading = "%nWhat the names mean:%n",
-        footer = {
-            "  silenceUntilFenced    T = lease + wd + margin: what a silent node is given",
-            "  witnessedUntilFenced  the same by the worst clocks that rho allows: what two others must have lived",
-            "  toleratedLogStall     how long Kafka may stand still before healthy nodes lose their leases",
-            "  runs                  what a node works with; it is judged by the longest it has named since it joined",
-        })
+        description = {
+            "Show the current settings and the timing that each node last reported.",
+            "",
+            "  silenceUntilFenced    time without a heartbeat until a node is fenced: T = lease + wd + margin",
+            "  witnessedUntilFenced  T plus the worst clock drift (rho); two other nodes must measure this much silence",
+            "  toleratedLogStall     how long Kafka may stall before healthy nodes lose their leases",
+            "  runs                  the timing that a node uses; fencing uses the longest it reported since it joined",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast settings show")
 final class SettingsShow extends Verb {
 
     @Override

@@ -25,14 +25,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Make a cluster of this machine and others, with access control.",
-            "Prints a 'join' line for the other machines, checks each of them, and starts all nodes under systemd."
+            "Create a cluster of this machine and others, with access control.",
+            "Prints a 'join' line for the other machines, checks each of them, and starts all nodes under systemd.",
         },
-        footerHeading = "%nExample:%n",
+        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast create clinic --dataset tank/holdfast")
 public final class CreateCommand extends SetupVerb implements TopCommand {
 
-    @Parameters(paramLabel = "NAME", description = "Name of the cluster: small letters, digits and dashes.")
+    @Parameters(paramLabel = "NAME", description = "Name of the cluster: lowercase letters, digits and dashes.")
     private String name;
 
     @Option(names = "--node", paramLabel = "NODE", description = "Name of this machine's node. Default: its host name")
@@ -61,7 +61,7 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
             throw Failure.badInput("--nodes " + nodes + ": must be 3, 5 or 7. More machines can be invited later");
         }
         NodeHere.find().ifPresent(here -> {
-            throw Failure.badInput("this machine has node %s of cluster %s already. To add a machine: ./holdfast invite"
+            throw Failure.badInput("this machine already has node %s of cluster %s. To add a machine: ./holdfast invite"
                     .formatted(here.node(), here.cluster().name()));
         });
         Blueprint blueprint =

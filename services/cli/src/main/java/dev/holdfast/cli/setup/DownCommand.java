@@ -14,7 +14,12 @@ import picocli.CommandLine.Option;
 /** Stops the whole cluster. */
 @Command(
         name = "down",
-        description = "Stop all nodes in an orderly way. The data stays; 'up' starts them again.")
+        description = {
+            "Stop all nodes of a single-host cluster cleanly.",
+            "The data is kept. 'up' starts the nodes again.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast down")
 public final class DownCommand extends Verb implements TopCommand {
 
     @Option(
@@ -22,7 +27,7 @@ public final class DownCommand extends Verb implements TopCommand {
             paramLabel = "DURATION",
             defaultValue = "5m",
             converter = DurationOption.class,
-            description = "How long the nodes may take. Default: ${DEFAULT-VALUE}")
+            description = "How long to wait for the nodes to stop. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 
     @Override

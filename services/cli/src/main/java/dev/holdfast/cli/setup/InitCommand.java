@@ -29,11 +29,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "init",
         description = {
-            "Make a new cluster whose nodes have machines of their own.",
-            "One folder for each node, to be moved to its machine, and cluster.yaml for whoever operates it. Never writes over "
-                    + "anything.",
+            "Create the folders for a new cluster of separate machines.",
+            "Writes one folder per node, which you move to its machine, and a cluster.yaml for operators. Never overwrites a file.",
         },
-        footerHeading = "%nExample:%n",
+        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast init --data fresh --address a=10.77.0.11 --address b=10.77.0.12 --address c=10.77.0.13",
         })
@@ -43,11 +42,12 @@ public final class InitCommand extends Verb implements TopCommand {
             names = "--address",
             paramLabel = "NODE=ADDRESS",
             required = true,
-            description = "A node and the IPv4 address or host name that its machine listens on and all others reach it by. "
-                    + "Once for each of 3, 5 or 7 nodes.")
+            description = "A node and the IPv4 address or host name of its machine. All other nodes must reach it there. "
+                    + "Repeat for each of 3, 5 or 7 nodes.")
     private List<String> addresses;
 
-    @Option(names = "--name", paramLabel = "NAME", defaultValue = "holdfast", description = "Name. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--name", paramLabel = "NAME", defaultValue = "holdfast",
+            description = "Name of the cluster. Default: ${DEFAULT-VALUE}")
     private String name;
 
     @Option(
@@ -57,7 +57,7 @@ public final class InitCommand extends Verb implements TopCommand {
             description = "Timing: fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
-    @Option(names = "--registry-url", paramLabel = "URL", description = "Schema registry. Default: none is needed")
+    @Option(names = "--registry-url", paramLabel = "URL", description = "URL of a schema registry (optional). Default: none")
     private URI registryUrl;
 
     @Option(
@@ -69,8 +69,7 @@ public final class InitCommand extends Verb implements TopCommand {
 
     @Option(
             names = "--secure",
-            description = "With access control: certificates and passwords are made, and the brokers ask everybody who they "
-                    + "are.")
+            description = "Turn on access control: create certificates and passwords. The brokers then require a login.")
     private boolean secure;
 
     @Override
@@ -85,7 +84,7 @@ public final class InitCommand extends Verb implements TopCommand {
                         .and("addresses", config.nodes().stream().map(config::addressOf).toList()));
         if (!secure) {
             screen().progress("Without --secure, everyone who reaches port " + Ports.BROKER + " can run commands as root on all nodes; "
-                    + "'./holdfast security enable' closes the cluster later.");
+                    + "'./holdfast security enable' turns on access control later.");
         }
         return ExitCode.OK;
     }
@@ -101,7 +100,7 @@ public final class InitCommand extends Verb implements TopCommand {
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.badInput(refused.getMessage());
         } catch (IOException | UncheckedIOException failed) {
-            throw Failure.failed("cannot make a cluster in " + folder.root() + ": " + failed.getMessage(), failed);
+            throw Failure.failed("cannot create a cluster in " + folder.root() + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -113,7 +112,7 @@ public final class InitCommand extends Verb implements TopCommand {
                 throw Failure.badInput("--address '" + each + "': must be NODE=ADDRESS, for example a=10.77.0.11");
             }
             if (byNode.put(each.substring(0, equals), each.substring(equals + 1)) != null) {
-                throw Failure.badInput("--address '" + each + "': the node has an address already");
+                throw Failure.badInput("--address '" + each + "': the node already has an address");
             }
         }
         refuseLoopbackBesideOthers(byNode);
@@ -142,9 +141,9 @@ public final class InitCommand extends Verb implements TopCommand {
         return steps + "  then         ./holdfast up --data " + folder.root()
                 + "   here, or wherever a copy of cluster.yaml is"
                 + (config.secure()
-                        ? "%n%nAccess control: %s holds the key of the authority and the administrator's. Keep it where only "
+                        ? "%n%nAccess control: %s holds the keys of the authority and the administrator. Only "
                                 .formatted(folder.secrets().folder())
-                                + "administrators come. Operators need cluster.yaml, security/authority.pem and "
+                                + "administrators should have access to it. Operators need cluster.yaml, security/authority.pem and "
                                 + "security/operator.password."
                         : "");
     }

@@ -21,8 +21,10 @@ import picocli.CommandLine.Command;
         name = "invite",
         description = {
             "Print a 'join' line for one more machine, and wait for it.",
-            "The machine becomes a node without a vote. With 'join --replace NODE' it takes the place of a lost machine."
-        })
+            "The machine becomes a non-voting node. With 'join --replace NODE' it replaces a lost machine.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast invite")
 public final class InviteCommand extends SetupVerb implements TopCommand {
 
     @Override
@@ -49,7 +51,7 @@ public final class InviteCommand extends SetupVerb implements TopCommand {
                 .setErr(new PrintWriter(progress, true))
                 .execute(words.toArray(String[]::new));
         if (code != ExitCode.OK) {
-            throw Failure.failed(progress.toString().replaceAll("(?m)^holdfast: ", "").strip() + "\nMend this, then invite again.");
+            throw Failure.failed(progress.toString().replaceAll("(?m)^holdfast: ", "").strip() + "\nFix this, then run 'invite' again.");
         }
         progress.toString().lines().forEach(lobby::say);
     }

@@ -25,11 +25,14 @@ import picocli.CommandLine.Parameters;
 /** Answers the code that another machine printed. */
 @Command(
         name = "join",
-        description = "Join this machine to a cluster, with the line that 'create', 'invite' or 'security enable' printed.",
+        description = {
+            "Join this machine to a cluster.",
+            "Use the line that 'create', 'invite' or 'security enable' printed on another machine.",
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast join 10.0.0.1 CODE",
-            "  ./holdfast join 10.0.0.1 CODE --replace b      take the place of the lost machine of node b",
+            "  ./holdfast join 10.0.0.1 CODE --replace b      replace the lost machine of node b",
         })
 public final class JoinCommand extends Verb implements TopCommand {
 
@@ -40,19 +43,20 @@ public final class JoinCommand extends Verb implements TopCommand {
             index = "1..*",
             arity = "1..*",
             paramLabel = "CODE",
-            description = "The code. With - it is read from standard input, so that no list of processes shows it.")
+            description = "The code. Give - to read it from standard input and keep it out of the process list.")
     private List<String> code;
 
     @Option(names = "--node", paramLabel = "NODE", description = "Name of this machine's node. Default: its host name")
     private String node;
 
-    @Option(names = "--replace", paramLabel = "NODE", description = "Take the place of this node's lost machine, at its address.")
+    @Option(names = "--replace", paramLabel = "NODE", description = "Replace this node's lost machine, at the same address.")
     private String replace;
 
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "IPv4 address or host name by which the others reach this machine. Default: its address on the way to MACHINE")
+            description = "IPv4 address or host name at which other machines reach this one. "
+                    + "Default: the local address of the route to MACHINE")
     private String address;
 
     @Override
@@ -64,7 +68,8 @@ public final class JoinCommand extends Verb implements TopCommand {
         JoinCode parsed = JoinCode.parse(code.equals(List.of("-")) ? Objects.requireNonNullElse(IO.readln(), "") : String.join("", code));
         Systemd.requireUnit();
         if (ClosingStage.of(UnitFolder.FOLDER) != ClosingStage.NONE) {
-            throw Failure.failed("'./holdfast security enable' was begun on this machine. Run it here again, and join from the others");
+            throw Failure.failed("'./holdfast security enable' was started on this machine. "
+                    + "Run it here again, and run 'join' on the other machines");
         }
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             InetSocketAddress to = new InetSocketAddress(LocalNetwork.resolve(inviter), Invitation.PORT);

@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         description = {
-            "Start the cluster in the data folder; on an empty folder, make one first.",
-            "Nodes with machines of their own ('./holdfast init') are started there: then this waits for them, makes the",
-            "topics and first settings of a new cluster, and needs nothing but cluster.yaml in the folder.",
+            "Start the cluster in the data folder, or create one if the folder is empty.",
+            "Nodes on separate machines ('./holdfast init') must be started there. This command then waits for them and creates the "
+                    + "topics and first settings of a new cluster. For that it needs only cluster.yaml in the folder.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -56,8 +56,8 @@ public final class UpCommand extends Verb implements TopCommand {
     @Option(
             names = "--registry-url",
             paramLabel = "URL",
-            description = "Schema registry of a new cluster, base of its Confluent API; asked once, when the cluster is "
-                    + "made. Default: none is needed")
+            description = "Base URL of a Confluent-compatible schema registry (optional). Contacted once, when the cluster is created. "
+                    + "Default: none")
     private URI registryUrl;
 
     @Option(
@@ -69,14 +69,13 @@ public final class UpCommand extends Verb implements TopCommand {
 
     @Option(
             names = "--secure",
-            description = "A new cluster with access control: certificates and passwords are made, and its brokers ask "
-                    + "everybody who they are.")
+            description = "Create the new cluster with access control: certificates and passwords. The brokers then require a login.")
     private boolean secure;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description = "Largest heap of each node started now, for example 512m. Default: 256m")
+            description = "Maximum heap of each node started now, for example 512m. Default: 256m")
     private String heap;
 
     @Option(
@@ -125,9 +124,9 @@ public final class UpCommand extends Verb implements TopCommand {
 
     private void awaitElsewhere(ClusterConfig config) {
         if (heap != null) {
-            throw Failure.badInput("--heap: the nodes have machines of their own; give it to './holdfast node run' there");
+            throw Failure.badInput("--heap: the nodes run on separate machines. Give the option to './holdfast node run' there");
         }
-        screen().progress("the nodes are started on machines of their own; waiting for " + bootstrap(config));
+        screen().progress("the nodes start on their own machines; waiting for " + bootstrap(config));
         new BringUp(config, folder(), screen()::progress).run(timeout);
     }
 
@@ -137,8 +136,8 @@ public final class UpCommand extends Verb implements TopCommand {
             if (!isDataNamed()) {
                 NodeHere.find().ifPresent(node -> {
                     throw Failure.badInput("this machine runs node " + node.node() + " of cluster " + node.cluster().name()
-                            + ", which systemd starts: 'systemctl start holdfast@" + node.node() 
-                            + "'. For a second cluster on this host name a folder with --data");
+                            + ". Start it with 'systemctl start holdfast@" + node.node() 
+                            + "'. For a second cluster on this host, give a folder with --data");
                 });
             }
             Blueprint plain = Blueprint.of(nodes == null ? 3 : nodes, profile == null ? "default" : profile);
@@ -157,15 +156,16 @@ public final class UpCommand extends Verb implements TopCommand {
         refuse("--registry-url", registryUrl, config.registryUrl().orElse(null));
         refuse("--dataset", dataset, config.dataset().orElse(null));
         if (secure && !config.secure()) {
-            throw Failure.badInput("--secure: the cluster in " + data() + " is open. './holdfast security enable' closes it. Leave the option "
-                    + "out, or name another folder with --data");
+            throw Failure.badInput("--secure: the cluster in " + data() + " has no access control. "
+                    + "Turn it on with './holdfast security enable', leave the option out, or choose another folder with --data");
         }
     }
 
     private void refuse(String option, Object asked, Object is) {
         if (asked != null && !asked.equals(is)) {
             throw Failure.badInput(option + " " + asked + ": the cluster in " + data() + " was made with "
-                    + (is == null ? "none" : is) + ", which is fixed. Leave the option out, or name another folder with --data");
+                    + (is == null ? "none" : is) + ", and 'up' cannot change that. Leave the option out, or choose another folder with "
+                    + "--data");
         }
     }
 }

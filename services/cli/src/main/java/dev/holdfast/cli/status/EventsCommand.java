@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
 /** The timeline. */
 @Command(
         name = "events",
-        description = "Show what was asked and what was decided, oldest first.",
+        description = "Show requests and decisions, oldest first.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./holdfast events --follow             watch",
+            "  ./holdfast events --follow             watch new events",
             "  ./holdfast events --guest shop-db --since 10m",
             "  ./holdfast events -o json --all | jq 'select(.rule==\"R6_SILENCE\")'",
         })
@@ -30,25 +30,25 @@ public final class EventsCommand extends Verb implements TopCommand {
 
     private static final Duration POLL = Duration.ofMillis(500);
 
-    @Option(names = {"-f", "--follow"}, description = "Go on with what happens from now on, until Ctrl-C.")
+    @Option(names = {"-f", "--follow"}, description = "Keep showing new events until Ctrl-C.")
     private boolean follow;
 
-    @Option(names = "--guest", paramLabel = "GUEST", description = "Only what is about this guest.")
+    @Option(names = "--guest", paramLabel = "GUEST", description = "Show only events of this guest.")
     private String guest;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Only what is about this node.")
+    @Option(names = "--node", paramLabel = "NODE", description = "Show only events of this node.")
     private String node;
 
     @Option(
             names = "--since",
             paramLabel = "WHEN",
-            description = "Only since then: a duration before now (10m) or a time (2026-11-23T10:00:00Z).")
+            description = "Show only events since WHEN: a duration before now (10m) or a time (2026-11-23T10:00:00Z).")
     private String since;
 
-    @Option(names = "--last", paramLabel = "N", description = "Only the last N lines. Default: 50; all with --since")
+    @Option(names = "--last", paramLabel = "N", description = "Show only the last N lines. Default: 50; all with --since")
     private Integer last;
 
-    @Option(names = "--all", description = "Everything since the cluster was made.")
+    @Option(names = "--all", description = "Show all events since the cluster was created.")
     private boolean all;
 
     @Override

@@ -45,15 +45,23 @@ import picocli.CommandLine.Option;
 /** What runs where, and why not. */
 @Command(
         name = "status",
-        description = "Show whether all is well, what is not, and what runs where, as the log shows it.",
+        description = {
+            "Show the health of the cluster, its nodes and its guests.",
+            "",
+            "  LAST BEAT    how long ago another node read this node's newest heartbeat",
+            "  REPLICAS     how far each replica lags behind the newest heartbeat of the guest's node",
+            "  RPO          the smallest lag in the guest's current run: the data lost if its node fails now",
+            "  LAST OUTAGE  how long the guest did not answer, in real time, and what was lost",
+            "  POOL         the state of the node's ZFS pool, and how much of it is used",
+            "",
+            "Ages come from the log, not from this machine's clock.",
+            "For monitoring, use --short. It exits with 0 if all is well, 1 if there is a problem, and 3 if the cluster does not answer.",
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "Ages are log time: LAST BEAT is how long ago another node read the node's newest beat, REPLICAS how far",
-            "each replica lags behind its owner's newest beat, RPO the least of these of the present run: what the loss",
-            "of the guest's node would cost now. No clock of this machine is compared with them.",
-            "LAST OUTAGE is how long the guest did not answer, in real time, and what was lost.",
-            "POOL is what the ZFS pool of a node's volumes is fit for, and how much of it is used.",
-            "For a monitor: 'status --short' writes one sentence and exits with 0 only if all is well, with 1 if something",
-            "is not, with 3 if the cluster does not answer.",
+            "  ./holdfast status",
+            "  ./holdfast status --short    one sentence, for monitoring",
+            "  ./holdfast status --at 10m   the state 10 minutes ago",
         })
 public final class StatusCommand extends Verb implements TopCommand {
 
@@ -63,7 +71,7 @@ public final class StatusCommand extends Verb implements TopCommand {
     @Option(
             names = "--at",
             paramLabel = "WHEN",
-            description = "As it was then, folded from the journal: a duration before now (10m), or a time.")
+            description = "Show a past state from the journal. WHEN is a duration before now (10m) or a time.")
     private String at;
 
     @Option(names = "--short", description = "Write one sentence; the exit code is 0 only if all is well.")
@@ -76,7 +84,8 @@ public final class StatusCommand extends Verb implements TopCommand {
         }
         ClusterConfig config = config();
         if (config.reach() instanceof Net && cluster().isRunning() && !cluster().links().answers()) {
-            screen().progress("The links between the nodes do not run, so no node reaches another: './holdfast up' starts them.");
+            screen().progress("The links between the nodes are not running, so no node can reach another. "
+                    + "Start them with './holdfast up'.");
         }
         if (config.reach() instanceof Net) {
             Troubles.of(cluster().nodes()).forEach(screen()::progress);
@@ -112,7 +121,7 @@ public final class StatusCommand extends Verb implements TopCommand {
         try {
             return disks.get().stream().map(SlowDisk::finding).toList();
         } catch (ExecutionException failed) {
-            throw Failure.failed("the nodes cannot be asked for their disks: " + failed.getCause().getMessage(), failed);
+            throw Failure.failed("cannot ask the nodes about their disks: " + failed.getCause().getMessage(), failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted");

@@ -17,14 +17,14 @@ public final class Change {
     @Option(
             names = "--who",
             paramLabel = "NAME",
-            description = "Who asks, for the log. Default: user@host")
+            description = "Name to record in the log. Default: user@host")
     private String who = Host.userAndName();
 
     @Option(
             names = "--why",
             paramLabel = "TEXT",
             defaultValue = "by hand",
-            description = "Why, for the log. Default: ${DEFAULT-VALUE}")
+            description = "Reason to record in the log. Default: ${DEFAULT-VALUE}")
     private String why;
 
     @Option(

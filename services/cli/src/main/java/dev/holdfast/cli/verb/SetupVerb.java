@@ -18,8 +18,8 @@ public abstract class SetupVerb extends Verb {
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "IPv4 address or host name by which the others reach this machine. Default: that of its node, or else that "
-                    + "of the interface with the default route")
+            description = "IPv4 address or host name at which other machines reach this one. "
+                    + "Default: the address of its node, or of the interface with the default route")
     private String address;
 
     @Option(
@@ -27,7 +27,7 @@ public abstract class SetupVerb extends Verb {
             paramLabel = "DURATION",
             defaultValue = "5m",
             converter = DurationOption.class,
-            description = "How long nodes may take to start. Default: ${DEFAULT-VALUE}")
+            description = "How long to wait for the nodes to start. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 
     protected final String address() {

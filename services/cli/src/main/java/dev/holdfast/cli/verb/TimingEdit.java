@@ -58,8 +58,8 @@ public final class TimingEdit {
     public TimingEdit set(String assignment) {
         int equals = assignment.indexOf('=');
         if (equals < 1) {
-            throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example lease=12s; a whole profile is "
-                    + "--profile fast, default or careful");
+            throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example lease=12s. "
+                    + "To set all values, use --profile fast, default or careful");
         }
         String key = assignment.substring(0, equals);
         String value = assignment.substring(equals + 1);
@@ -69,7 +69,7 @@ public final class TimingEdit {
             durations.put(key, DurationText.parse(value)
                     .orElseThrow(() -> Failure.badInput(key + " '" + value + "' " + DurationText.FORM)));
         } else {
-            throw Failure.badInput("no value '" + key + "' can be set; they are " + String.join(", ", durations.keySet())
+            throw Failure.badInput("unknown setting '" + key + "'. The settings are " + String.join(", ", durations.keySet())
                     + " and rho");
         }
         return this;

@@ -37,7 +37,7 @@ class FailedStartsTest {
         assertThat(said).isEmpty();
 
         assertThat(after("ch pool\n")).isEmpty();
-        assertThat(said).containsExactly("b did not start and tries again: no such pool");
+        assertThat(said).containsExactly("b did not start and will try again: no such pool");
 
         assertThat(after(NO_POOL.repeat(2))).containsExactly("b");
         assertThat(starts.explain(Failure.noAnswer("not started: b"))).hasMessageContaining("node b cannot start: no such pool");

@@ -13,6 +13,6 @@ class GuestAddTest {
     void moreGuestsThanAClusterIsMadeForAreRefused() {
         assertThatCode(() -> GuestAdd.requireRoom(GuestLimit.MOST - 1)).doesNotThrowAnyException();
         assertThatThrownBy(() -> GuestAdd.requireRoom(GuestLimit.MOST))
-                .isInstanceOf(Failure.class).hasMessageContaining("has 200 guests, and is made for 200 at most");
+                .isInstanceOf(Failure.class).hasMessageContaining("has 200 guests, and the limit is 200");
     }
 }

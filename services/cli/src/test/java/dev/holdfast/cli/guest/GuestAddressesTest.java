@@ -51,7 +51,7 @@ class GuestAddressesTest {
         assertThat(new GuestAddresses(machines, declared("other", "10.77.0.99")).addressed(ANYWHERE).address()).isNull();
         assertThatThrownBy(() -> new GuestAddresses(machines, declared("other", null)).addressed(ANYWHERE))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("port " + ANYWHERE.port() + " is that of guest other");
+                .hasMessageContaining("port " + ANYWHERE.port() + " is used by guest other");
     }
 
     @Test
@@ -62,7 +62,7 @@ class GuestAddressesTest {
         assertThat(new GuestAddresses(machines, List.of()).addressed(ANYWHERE.at("10.77.0.50").on(network)).address())
                 .isEqualTo("10.77.0.50");
         assertThatThrownBy(() -> new GuestAddresses(machines, List.of()).addressed(ANYWHERE.at("10.77.0.12").on(network)))
-                .hasMessage("address 10.77.0.12 is that of a node: give the guest one of its own");
+                .hasMessage("address 10.77.0.12 belongs to a node. Give the guest its own address");
     }
 
     private static GuestAddresses addresses(Collection<GuestState> guests) {

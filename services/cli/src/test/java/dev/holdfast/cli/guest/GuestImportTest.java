@@ -57,7 +57,7 @@ class GuestImportTest {
     void aCheckWritesNothingAndNeedsNoCluster() {
         assertThat(run("--check", "--name", "shop")).as(said).isEqualTo(ExitCode.OK);
 
-        assertThat(said).contains("shop: the data folder of a PostgreSQL 15", "note: systemd must not start it", "name: shop");
+        assertThat(said).contains("shop: the data folder of PostgreSQL 15", "note: systemd must not start it", "name: shop");
         assertThat(folder.resolve("cluster")).doesNotExist();
 
         assertThat(run("--check", "--name", "shop", "-o", "json")).isEqualTo(ExitCode.OK);
@@ -85,7 +85,7 @@ class GuestImportTest {
         assertThat(Files.readString(written)).contains("port: 5433", "allowed: [c]");
 
         assertThat(run("--name", "other", "--write", written.toString())).isEqualTo(ExitCode.USAGE);
-        assertThat(said).contains("is the file of guest shop");
+        assertThat(said).contains("describes guest shop");
     }
 
     @Test
@@ -95,7 +95,7 @@ class GuestImportTest {
 
         assertThat(run("--name", "shop", "--write", written.toString())).isEqualTo(ExitCode.USAGE);
 
-        assertThat(said).contains("holds data of a guest shop already", "--name");
+        assertThat(said).contains("already has data of guest shop", "--name");
         assertThat(written).doesNotExist();
     }
 
@@ -106,7 +106,7 @@ class GuestImportTest {
         }
 
         assertThat(run("--check", "--name", "shop")).isEqualTo(ExitCode.OK);
-        assertThat(said).contains("warning: shop has 7.0 GiB of data", "over 6.0 GiB gets no copies", "--dataset");
+        assertThat(said).contains("warning: shop has 7.0 GiB of data", "over 6.0 GiB gets no replicas", "--dataset");
     }
 
     @Test
@@ -114,6 +114,6 @@ class GuestImportTest {
         Map<String, GuestState> full = new HashMap<>();
         IntStream.range(0, GuestLimit.MOST).forEach(number -> full.put("guest-" + number, null));
 
-        assertThatThrownBy(() -> new FirstStart(null, null, null, null, null).isDeclared("shop", full)).hasMessageContaining("200 at most");
+        assertThatThrownBy(() -> new FirstStart(null, null, null, null, null).isDeclared("shop", full)).hasMessageContaining("the limit is 200");
     }
 }

@@ -106,6 +106,6 @@ class DatabaseDraftTest {
     @Test
     void anyOtherFolderIsRefused() {
         assertThatThrownBy(() -> DatabaseDraft.of(folder, NONE))
-                .isInstanceOf(Failure.class).hasMessageContaining("neither the data folder of a PostgreSQL");
+                .isInstanceOf(Failure.class).hasMessageContaining("not a data folder of PostgreSQL");
     }
 }

@@ -106,7 +106,7 @@ class DescriptionsTest {
                     .containsExactly("scsi1", "scsi0");
             assertThat(shop.disks).extracting(ForeignMachine.Disk::bus).containsOnly(Bus.SCSI);
             assertThat(shop.cards).containsExactly(new ForeignMachine.Card("bc:24:11:2a:5e:3c", "vmbr7", true));
-            assertThat(String.join("\n", shop.leftOut())).contains("ide2: the drive of cloud-init", "hostpci0: a PCI device",
+            assertThat(String.join("\n", shop.leftOut())).contains("ide2: the cloud-init drive", "hostpci0: a PCI device",
                     "tpmstate0: its TPM", "usb0: a USB device", "net0: VLAN 20", "efidisk0");
         }
         proxmox(PROXMOX.getBytes(Charset.forName("windows-1252")));

@@ -108,7 +108,7 @@ class ImporterTest {
         Path changed = tar("changed.ova");
         Importer refusing = new Importer(changed, new Wishes("other", null, Map.of(), null, Map.of(), null, 0, true), SILENT);
         assertThatThrownBy(() -> refusing.bring(refusing.look(), node(changed), false))
-                .isInstanceOf(Failure.class).hasMessageContaining("shop-1.vmdk is not as it was exported");
+                .isInstanceOf(Failure.class).hasMessageContaining("shop-1.vmdk does not match its hash");
     }
 
     private String hash(String file) throws Exception {
@@ -128,12 +128,12 @@ class ImporterTest {
         Path overlay = folder.resolve("overlay.qcow2");
         Disks.qemuImg("create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", base.toString(), overlay.toString());
 
-        assertRefused(overlay, NONE, "another image", "qemu-img convert");
-        assertRefused(Files.copy(base, folder.resolve("cloud.img")), NONE, "qcow2 by its content", "--format qcow2");
-        assertRefused(Files.write(folder.resolve("cut.vhdx"), new byte[100]), NONE, "not all there");
+        assertRefused(overlay, NONE, "a backing image", "qemu-img convert");
+        assertRefused(Files.copy(base, folder.resolve("cloud.img")), NONE, "its content is qcow2", "--format qcow2");
+        assertRefused(Files.write(folder.resolve("cut.vhdx"), new byte[100]), NONE, "damaged or incomplete");
         assertRefused(Files.copy(base, folder.resolve("disk")), NONE, "--format");
         assertRefused(Files.copy(base, folder.resolve("old.avhdx")), NONE, "checkpoint");
-        assertRefused(Files.copy(base, folder.resolve("disk.qcow2.gz")), NONE, "unpack it first");
+        assertRefused(Files.copy(base, folder.resolve("disk.qcow2.gz")), NONE, "Unpack it first");
         new Importer(folder.resolve("cloud.img"), new Wishes(null, ImageFormat.QCOW2, Map.of(), null, Map.of(), null, 0, false), SILENT)
                 .look();
     }

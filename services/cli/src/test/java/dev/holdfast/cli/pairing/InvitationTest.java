@@ -56,7 +56,7 @@ class InvitationTest {
         try (Socket socket = context.getSocketFactory().createSocket(LOOPBACK.getAddress(), invitation.address().getPort())) {
             assertThatThrownBy(() -> new Channel((SSLSocket) socket).receive(PATIENCE)).isInstanceOf(IOException.class);
         }
-        assertThat(warnings.take()).contains("did not prove the code");
+        assertThat(warnings.take()).contains("did not give the correct code");
     }
 
     @Test

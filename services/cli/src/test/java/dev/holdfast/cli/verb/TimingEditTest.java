@@ -37,7 +37,7 @@ class TimingEditTest {
 
         assertThatThrownBy(() -> edit.set("fast")).isInstanceOf(Failure.class).hasMessageContaining("--profile fast");
         assertThatThrownBy(() -> edit.set("leas=7s")).isInstanceOf(Failure.class)
-                .hasMessageContaining("no value 'leas'").hasMessageContaining("beat, lease, wd, feed, margin and rho");
+                .hasMessageContaining("unknown setting 'leas'").hasMessageContaining("beat, lease, wd, feed, margin and rho");
         assertThatThrownBy(() -> edit.set("lease=7")).isInstanceOf(Failure.class).hasMessageContaining("500ms or 5s");
         assertThatThrownBy(() -> edit.set("rho=x")).isInstanceOf(Failure.class).hasMessageContaining("0.001");
         assertThatThrownBy(() -> edit.profile("quick")).isInstanceOf(Failure.class)
