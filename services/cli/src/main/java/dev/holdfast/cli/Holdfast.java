@@ -157,7 +157,7 @@ public final class Holdfast implements Runnable, Root {
         UsageMessageSpec help = shorter.getCommandSpec().usageMessage();
         help.description(help.description()[0], "Short for '" + full + "'.");
         help.footer(Arrays.stream(help.footer()).map(example -> example.replace(full, name)).toArray(String[]::new));
-        line.addSubcommand(name, shorter);
+        line.addSubcommand(name, shorter.setCommandName(name));
     }
 
     /** The error, what was probably meant, and where the help is; not the help itself, which would hide the error. */
