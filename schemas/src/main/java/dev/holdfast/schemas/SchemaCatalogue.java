@@ -15,6 +15,8 @@ import org.apache.avro.Schema;
  */
 public final class SchemaCatalogue {
 
+    private static SchemaCatalogue loaded;
+
     private final Map<String, Schema> current = new HashMap<>();
     private final Map<String, List<PublishedSchema>> versions = new LinkedHashMap<>();
     private final Map<Integer, PublishedSchema> byId = new HashMap<>();
@@ -29,13 +31,16 @@ public final class SchemaCatalogue {
     }
 
     /**
-     * Reads all schemas of the build.
+     * Reads all schemas of the build, once in a process.
      *
      * @throws IllegalArgumentException if a schema cannot be parsed, a frozen one was changed, or two different ones
      *     share an id
      */
-    public static SchemaCatalogue load() {
-        return new SchemaCatalogue();
+    public static synchronized SchemaCatalogue load() {
+        if (loaded == null) {
+            loaded = new SchemaCatalogue();
+        }
+        return loaded;
     }
 
     /** The schema with which values of the topic are written and as which they are read. */

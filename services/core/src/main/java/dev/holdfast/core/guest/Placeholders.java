@@ -91,6 +91,10 @@ public record Placeholders(String guest, String volume, String address, int port
 
     /** The rules that the placeholders of a text break, wherever the guest will run; empty if none. */
     static List<String> problemsOf(String text) {
+        // Every reading of a specification from the log comes here, and the pattern is slow on long arguments.
+        if (!text.contains("${")) {
+            return List.of();
+        }
         List<String> problems = new ArrayList<>();
         REFERENCE.matcher(text).results().filter(found -> found.group(1) != null).forEach(found -> {
             if (found.group(2).isEmpty()) {
