@@ -16,10 +16,6 @@ final class DemoRun {
 
     private static final int LIMIT_MINUTES = 8;
 
-    /** What the launcher runs: the guest of the demo finds its program there too. */
-    private static final Path DISTRIBUTION =
-            Path.of("..", "services", "cli", "target", "lib").toAbsolutePath().normalize();
-
     private DemoRun() {}
 
     /** The one line that a demo prints which passes. */
@@ -41,7 +37,7 @@ final class DemoRun {
 
     /** The command line in a process of its own. */
     static List<String> holdfast(String... arguments) {
-        return holdfast(DISTRIBUTION, arguments);
+        return holdfast(Distribution.LIBRARIES, arguments);
     }
 
     /** The same from another folder of libraries. */
@@ -58,7 +54,7 @@ final class DemoRun {
         List<String> command = holdfast("demo");
         command.addAll(List.of(options));
         command.addAll(List.of("--profile", "fast", "--limit", "40s", "-o", "json"));
-        Process demo = new ProcessBuilder(command)
+        Process demo = Distribution.withArchive(new ProcessBuilder(command))
                 .directory(folder.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(new File(folder.toFile(), "demo-" + name + ".err"))

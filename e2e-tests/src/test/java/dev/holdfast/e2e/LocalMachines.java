@@ -4,41 +4,21 @@ import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.lab.demo.ShopDatabase;
 import dev.holdfast.node.links.LinksClient;
 import dev.holdfast.view.Failure;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** All nodes as processes of this host, with relays for the cables between them. */
 final class LocalMachines implements Machines {
 
-    /**
-     * The classes of a node as a JVM has loaded them, for all clusters of the tests: it makes a start of a node cost half the
-     * processor time. Java writes it when a node ends by itself. One of other libraries it neither uses nor replaces.
-     */
-    private static final Path LOADED_CLASSES = Path.of("target", "nodes.jsa").toAbsolutePath();
-    private static final List<String> NODE_OPTIONS =
-            List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + LOADED_CLASSES);
-
     static {
-        // Nodes are started with the class path of this process. A JVM that has a folder on it uses no archive of loaded classes,
-        // and they need nothing of the tests' own.
-        System.setProperty("java.class.path", Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !new File(entry).isDirectory())
-                .collect(Collectors.joining(File.pathSeparator)));
-        File archive = LOADED_CLASSES.toFile();
-        boolean isOfOthers = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .anyMatch(library -> new File(library).lastModified() > archive.lastModified());
-        if (isOfOthers && archive.exists() && !archive.delete()) {
-            throw new IllegalStateException(archive + " cannot be deleted");
-        }
+        Distribution.use();
     }
 
     private final LocalCluster cluster;
@@ -47,7 +27,7 @@ final class LocalMachines implements Machines {
 
     /** @param data folder of a cluster that is off */
     LocalMachines(Path data, Path evidence) {
-        this.cluster = LocalCluster.open(data, NODE_OPTIONS);
+        this.cluster = LocalCluster.open(data, Distribution.NODE_OPTIONS);
         this.evidence = evidence;
     }
 
@@ -148,7 +128,7 @@ final class LocalMachines implements Machines {
 
     @Override
     public String classPathOfGuests() {
-        return System.getProperty("java.class.path");
+        return ShopDatabase.classPath();
     }
 
     @Override
@@ -163,17 +143,10 @@ final class LocalMachines implements Machines {
 
     @Override
     public void close() {
-        if (isOutdated()) {
+        if (Distribution.lacksArchive()) {
             stopOneInOrder();
         }
         cluster.killAll();
-    }
-
-    /** Whether something was built since it was written: Java ignores it then. */
-    private static boolean isOutdated() {
-        long written = LOADED_CLASSES.toFile().lastModified();
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(File::new)
-                .anyMatch(library -> library.isFile() && library.lastModified() > written);
     }
 
     private void stopOneInOrder() {

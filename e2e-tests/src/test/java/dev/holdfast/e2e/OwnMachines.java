@@ -3,7 +3,6 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.Holdfast;
-import dev.holdfast.cli.Main;
 import dev.holdfast.cli.local.ClusterFile;
 import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cluster.config.ClusterFolder;
@@ -13,7 +12,6 @@ import dev.holdfast.guard.process.ProcessEntry;
 import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.process.ProcessTable;
 import dev.holdfast.guard.supervisor.PidFile;
-import dev.holdfast.node.process.JavaProgram;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
@@ -110,12 +108,9 @@ abstract class OwnMachines {
     }
 
     private void start(String node) {
-        JavaProgram program = JavaProgram.ofThisProcess();
         try {
-            supervisors.put(node, new ProcessBuilder(
-                            program.java().toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx64m",
-                            "--enable-native-access=ALL-UNNAMED", "-cp", program.classPath(), Main.class.getName(),
-                            "node", "run", folder.node(node).root().toString())
+            supervisors.put(node, Distribution.withArchive(new ProcessBuilder(
+                            DemoRun.holdfast("node", "run", folder.node(node).root().toString())))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(data.resolve(node + ".out").toFile()))
                     .start());

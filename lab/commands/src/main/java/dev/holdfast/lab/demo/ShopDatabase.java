@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.hsqldb.server.Server;
 
 /** The database that Holdfast brings; {@code infra/examples/guest.yaml} is the same one for use by hand. */
-final class ShopDatabase implements DemoGuest {
+public final class ShopDatabase implements DemoGuest {
 
     private static final String NAME = "shop-db";
     private static final int PORT = 9092;
@@ -80,7 +80,7 @@ final class ShopDatabase implements DemoGuest {
     }
 
     /** The two jars it needs: to open all hundred of the folder takes most of a second, and that is outage. */
-    private static String classPath() {
+    public static String classPath() {
         return libraryOf(DatabaseGuest.class) + ":" + libraryOf(Server.class);
     }
 
