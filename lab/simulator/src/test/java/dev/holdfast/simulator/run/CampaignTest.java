@@ -33,6 +33,7 @@ class CampaignTest {
     }
 
     @Tag("long")
+    @Tag("model")
     @ParameterizedTest
     @CsvSource({"CLOCK_WRONG, 200", "WATCHDOG_LATE, 200", "LOST_UNSEEN, 400", "FROZEN, 100"})
     void whatIsBeyondThatIsFound(Fault fault, long most) {

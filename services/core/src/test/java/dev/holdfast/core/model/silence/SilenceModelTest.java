@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * node is.
  */
 @Tag("long")
+@Tag("model")
 class SilenceModelTest {
 
     private static final int MOST_STATES = 2_000_000;
