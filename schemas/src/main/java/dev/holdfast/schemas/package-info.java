@@ -1,6 +1,6 @@
 /**
- * The contract with the outside: topics, the schemas of their values, and the ids of those schemas. No Kafka, and
- * nothing of Holdfast's own types: the records in {@code services/core} are bound to these schemas in
- * {@code services/messaging}, where a test holds the two together.
+ * Defines the contract with the outside, without Kafka and without Holdfast's own types. In go the hand-written Avro
+ * schemas, current and released. Out come the catalogues of topics, of the schemas of their values, and of the ids of
+ * those schemas.
  */
 package dev.holdfast.schemas;

@@ -1,12 +1,6 @@
 /**
- * The one place that knows how Holdfast uses Kafka: what a record looks like, how topics are made, and how clients are
- * set up.
- *
- * <p>A record has a readable UTF-8 key, a value in the Confluent wire format (0x00, schema id, Avro) and CloudEvents
- * headers. Reading never throws for what stands in a record: foreign bytes are a {@link Received.Undecodable}.
+ * Sets how Holdfast uses Kafka: its clients, topics, access rules and retention. In go connection settings and the
+ * records to write. Out come Kafka records with a UTF-8 key, an Avro value and CloudEvents headers, and the records
+ * that were read, where foreign bytes are an {@link dev.holdfast.encoding.Received.Undecodable} and never an exception.
  */
 package dev.holdfast.messaging;
-
-import dev.holdfast.encoding.Received;
-import dev.holdfast.encoding.input.Reading;
-

@@ -1,5 +1,6 @@
 /**
- * The quorum service: runs the decision maker's topology on this node and gets it going again when it is stuck. The
- * clock here restarts machinery; it decides nothing about the cluster.
+ * Runs the decision maker on this node, and restarts it when it is stuck, by a clock that decides nothing about the
+ * cluster. In go heartbeats, reports, specifications, commands and settings from the log. Out come decisions, orders,
+ * the cluster's state and the journal, written in transactions.
  */
 package dev.holdfast.quorum;

@@ -1,4 +1,5 @@
 /**
- * Scripted runs of a simulated cluster: what is done at which time is written down, and what happens is told.
+ * Scripted runs: a {@link dev.holdfast.simulator.scenario.ScriptedRun} is the simulated world with nothing left to
+ * chance, where a script says what happens and when.
  */
 package dev.holdfast.simulator.scenario;

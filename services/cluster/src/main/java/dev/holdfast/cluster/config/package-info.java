@@ -1,2 +1,2 @@
-/** What a cluster and its nodes are on disk and on the loopback network, and how they come into being. */
+/** The configuration of a cluster and its nodes, their addresses and ports, and the layout of their folders. */
 package dev.holdfast.cluster.config;

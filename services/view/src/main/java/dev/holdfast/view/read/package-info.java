@@ -1,2 +1,2 @@
-/** Reads what the cluster's topics say, for people: the present state, the last beats, and the timeline of decisions. */
+/** Connects to a cluster, reads its state, heartbeats and events, and submits an operator's requests. */
 package dev.holdfast.view.read;

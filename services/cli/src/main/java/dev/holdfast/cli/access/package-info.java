@@ -1,0 +1,2 @@
+/** The {@code security} commands: users, passwords, certificates and the authority. */
+package dev.holdfast.cli.access;

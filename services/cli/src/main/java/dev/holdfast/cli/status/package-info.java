@@ -1,0 +1,2 @@
+/** The {@code status} and {@code events} commands. */
+package dev.holdfast.cli.status;
