@@ -1,0 +1,153 @@
+package dev.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Which module and package may use which, as the sources and the POMs show it. */
+class RoomsTest {
+
+    private static final Path ROOT = Path.of("../..");
+    private static final Path CLI = ROOT.resolve("services/cli/src/main/java/dev/holdfast/cli");
+
+    @ParameterizedTest
+    @MethodSource("product")
+    void theProductDoesNotUseTheLaboratory(String module) {
+        Path main = ROOT.resolve(module).resolve("src/main");
+
+        assertThat(matches(main, "dev[./]holdfast[./](lab|simulator)\\b")).isEmpty();
+        assertThat(dependencies(module)).noneMatch(each -> each.module().equals("lab"));
+        assertThat(dependencies(module))
+                .noneMatch(each -> each.module().equals("simulator") && !each.isForTests());
+    }
+
+    /** The schemas come with the encoding. */
+    @ParameterizedTest
+    @CsvSource({
+        "services/cluster, cluster core encoding schemas messaging guard",
+        "services/view,    view cluster core encoding schemas audit messaging",
+        "lab/simulator,    simulator core encoding schemas",
+    })
+    void aLowModuleUsesOnlyTheModulesThatItMay(String module, String allowed) {
+        List<String> names = List.of(allowed.split(" "));
+
+        assertThat(matches(ROOT.resolve(module).resolve("src/main/java"), "\\bdev\\.holdfast\\.(\\w+)"))
+                .isNotEmpty()
+                .filteredOn(use -> !names.contains(use.name()))
+                .isEmpty();
+        assertThat(dependencies(module))
+                .filteredOn(each -> !each.isForTests())
+                .extracting(Dependency::module)
+                .isNotEmpty()
+                .isSubsetOf(names);
+    }
+
+    @Test
+    void noPackageOfTheCommandLineImportsFromItsRoot() {
+        assertThat(matches(CLI, "import (?:static )?dev\\.holdfast\\.cli\\.([A-Z*]\\w*)"))
+                .filteredOn(use -> !use.file().getParent().equals(CLI))
+                .isEmpty();
+    }
+
+    @Test
+    void whatCommandsShareImportsNoPackageWithACommand() {
+        Set<String> withCommands = matches(CLI, "(@Command)\\(").stream()
+                .map(use -> CLI.relativize(use.file()).getName(0).toString())
+                .collect(Collectors.toSet());
+
+        assertThat(withCommands).contains("guest", "node").doesNotContain("verb");
+        assertThat(matches(CLI.resolve("verb"), "import (?:static )?dev\\.holdfast\\.cli\\.(\\w+)"))
+                .filteredOn(use -> withCommands.contains(use.name()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void aModuleSaysInThreeSentencesWhatItIsForWhatGoesInAndWhatComesOut(String module) {
+        Path sources = ROOT.resolve(module).resolve(module.equals("e2e-tests") ? "src/test" : "src/main");
+        List<Path> topPackages = children(sources.resolve("java/dev/holdfast"));
+        assertThat(topPackages).hasSize(1);
+
+        String file = read(topPackages.getFirst().resolve("package-info.java"));
+        String comment = file.substring(file.indexOf("/**") + 3, file.indexOf("*/"))
+                .replaceAll("[\\s*]+", " ")
+                .strip();
+
+        String[] sentences = comment.split("(?<=\\.) ");
+        assertThat(sentences).hasSize(3).allMatch(sentence -> sentence.endsWith("."));
+        assertThat(sentences[1]).startsWith("In go");
+        assertThat(sentences[2]).startsWith("Out come");
+    }
+
+    static Stream<String> product() {
+        return Stream.concat(Stream.of("schemas"), modulesIn("services"));
+    }
+
+    static Stream<String> modules() {
+        return Stream.concat(Stream.concat(product(), modulesIn("lab")), Stream.of("e2e-tests"));
+    }
+
+    private static Stream<String> modulesIn(String folder) {
+        List<Path> modules = children(ROOT.resolve(folder)).stream()
+                .filter(each -> Files.exists(each.resolve("pom.xml")))
+                .toList();
+        assertThat(modules).isNotEmpty();
+        return modules.stream().map(each -> folder + "/" + each.getFileName());
+    }
+
+    private record Dependency(String module, boolean isForTests) {}
+
+    private static List<Dependency> dependencies(String module) {
+        Pattern ours = Pattern.compile("<artifactId>\\s*holdfast-([\\w-]+)");
+        return Pattern.compile("(?s)<dependency>.*?</dependency>")
+                .matcher(read(ROOT.resolve(module).resolve("pom.xml")))
+                .results()
+                .flatMap(block -> ours.matcher(block.group())
+                        .results()
+                        .map(name -> new Dependency(name.group(1), block.group().contains("<scope>test</scope>"))))
+                .toList();
+    }
+
+    private record Use(Path file, String name) {}
+
+    /** The first group of each match, in each file below the folder. */
+    private static List<Use> matches(Path folder, String regex) {
+        Pattern pattern = Pattern.compile(regex);
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(Files::isRegularFile)
+                    .flatMap(file -> pattern.matcher(read(file)).results().map(found -> new Use(file, found.group(1))))
+                    .toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static List<Path> children(Path folder) {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.sorted().toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}
