@@ -55,7 +55,7 @@ public final class Endpoint {
     /** Makes its folder again, if that is gone as well. */
     public void makeRoom() throws IOException {
         if (!SocketFolder.make(socket.getParent())) {
-            throw new IOException(socket.getParent() + " must be this user's with mode 0700: remove it, or restart the node");
+            throw new IOException(socket.getParent() + " must belong to this user and have mode 0700: remove it, or restart the node");
         }
     }
 

@@ -95,13 +95,13 @@ public final class ClusterTopics {
 
     private static void differencesInShape(Topic topic, TopicDescription shape, List<String> found) {
         if (shape.partitions().size() != Topic.PARTITIONS) {
-            found.add(topic + ": has " + shape.partitions().size() + " partitions, the catalogue says "
+            found.add(topic + ": has " + shape.partitions().size() + " partitions, expected "
                     + Topic.PARTITIONS);
         }
         int replicas = shape.partitions().getFirst().replicas().size();
         // More voters keep more copies.
         if (replicas < Topic.REPLICAS) {
-            found.add(topic + ": has " + replicas + " replicas, the catalogue says " + Topic.REPLICAS);
+            found.add(topic + ": has " + replicas + " replicas, expected " + Topic.REPLICAS);
         }
     }
 
@@ -109,7 +109,7 @@ public final class ClusterTopics {
         topic.settings().forEach((name, wanted) -> {
             String actual = config.get(name) == null ? "not set" : config.get(name).value();
             if (!wanted.equals(actual) && !isOfMoreVoters(name, wanted, actual)) {
-                found.add(topic + ": " + name + " is " + actual + ", the catalogue says " + wanted);
+                found.add(topic + ": " + name + " is " + actual + ", expected " + wanted);
             }
         });
     }

@@ -68,7 +68,7 @@ public final class ReadingLoop implements AutoCloseable {
             } catch (WakeupException closed) {
                 return;
             } catch (RuntimeException failed) {
-                LOG.warn("{}: reading failed, going on: {}", name, failed.toString());
+                LOG.warn("{}: reading failed, retrying: {}", name, failed.toString());
                 pause();
             }
         }

@@ -70,10 +70,10 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
                 return;
             } catch (BindingException unwritable) {
                 // It would be so for ever, and with it everything behind it.
-                LOG.error("report left out: {}: {}", report.summary(), unwritable.getMessage());
+                LOG.error("report dropped: {}: {}", report.summary(), unwritable.getMessage());
                 return;
             } catch (ExecutionException | RuntimeException failed) {
-                LOG.warn("report not filed yet, trying again: {}: {}", report.summary(), failed.toString());
+                LOG.warn("report not written yet, retrying: {}: {}", report.summary(), failed.toString());
                 Thread.sleep(RETRY);
             }
         }

@@ -96,7 +96,7 @@ public final class NodeMain {
                 services.add(new LeaderPlacement(config, folder));
             }
             DiskGate disk = new DiskGate(config, folder, named, () -> end(EXIT_BROKEN,
-                    "node " + config.node() + " ends: its disk went back, and it joins the cluster anew"));
+                    "node " + config.node() + " ends: its disk went back to an older state, so it joins the cluster again"));
             services.addFirst(disk);
             run(config, folder, config.isVoter() && named.contains(ServiceName.BROKER), disk::pass, services);
         });
@@ -107,7 +107,7 @@ public final class NodeMain {
         try {
             HostsFile.write(folder.run().resolve(HostsFile.NAME), config);
         } catch (IOException | InvalidConfig cannot) {
-            LOG.warn("run/hosts keeps the addresses from before; restart the whole node if they changed: {}", cannot.getMessage());
+            LOG.warn("run/hosts still has the old addresses; restart the whole node if they changed: {}", cannot.getMessage());
         }
         AddressWatch.start(config, folder, address -> {
             say("node " + config.node() + " restarts on its new address " + address);
@@ -178,7 +178,7 @@ public final class NodeMain {
         STOPPING.set(true);
         boolean orderly = node.stop(BROKER_STOP_LIMIT);
         LastWords.say(() -> say("node " + config.node() + (orderly ? " stopped"
-                : " stopped without its broker's leave (no quorum?); every acknowledged record is on disk")));
+                : " stopped without a clean broker shutdown (no quorum?); every acknowledged record is on disk")));
         if (!orderly) {
             // Kafka's own threads would keep a shutdown waiting for minutes.
             Runtime.getRuntime().halt(0);

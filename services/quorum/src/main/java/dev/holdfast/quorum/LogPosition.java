@@ -58,8 +58,8 @@ final class LogPosition {
         if (committed == null && start == 0) {
             LOG.info("no position on {} yet: reading begins at its start", LOG_PARTITION.topic());
         } else {
-            LOG.error("position on {} is {}, the log holds {} to {}: reading begins at {}, and unless that is where the "
-                            + "state ends the cluster freezes",
+            LOG.error("position on {} is {}, the log holds {} to {}: reading starts at {}. The cluster freezes "
+                            + "unless its state ends there",
                     LOG_PARTITION.topic(), committed == null ? "missing" : committed.offset(), start, end, start);
         }
         admin.alterStreamsGroupOffsets(
@@ -82,7 +82,7 @@ final class LogPosition {
                     (topic, offset) -> next.put(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)));
         }
         if (!next.isEmpty()) {
-            LOG.error("positions are missing, reading goes on after what was decided upon: {}", next);
+            LOG.error("positions are missing, reading resumes after the last processed records: {}", next);
             admin.alterStreamsGroupOffsets(QuorumSettings.APPLICATION, next).all().get();
         }
     }

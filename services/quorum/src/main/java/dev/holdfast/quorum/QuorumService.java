@@ -152,8 +152,8 @@ public final class QuorumService implements AutoCloseable {
                 return giveUp(failure.get());
             }
             if (watch.isStuck()) {
-                LOG.warn("the heartbeat log has moved for {} ms and nothing was committed: the quorum client is built "
-                        + "anew", watch.stuckFor().toMillis());
+                LOG.warn("the heartbeat log has moved for {} ms and nothing was committed: restarting the quorum "
+                        + "client", watch.stuckFor().toMillis());
                 leave();
                 givenUp++;
                 return backOff.take();
@@ -195,7 +195,7 @@ public final class QuorumService implements AutoCloseable {
             return LOOK_EVERY;
         }
         Duration wait = backOff.take();
-        LOG.warn("quorum client failed and is built anew in {} ms", wait.toMillis(), failure);
+        LOG.warn("quorum client failed and restarts in {} ms", wait.toMillis(), failure);
         return wait;
     }
 

@@ -38,7 +38,7 @@ final class StopNotice {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
-            LOG.warn("the stop could not be filed on {}: {}", TopicCatalogue.DEAD_LETTERS, e.toString());
+            LOG.warn("the stop could not be written to {}: {}", TopicCatalogue.DEAD_LETTERS, e.toString());
         }
     }
 }

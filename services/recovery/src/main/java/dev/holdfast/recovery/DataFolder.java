@@ -61,7 +61,7 @@ final class DataFolder {
         }
         String closed = firstClosed();
         if (closed.equals(live.toString())) {
-            throw new IOException("user %d cannot enter the guest's data, which is another user's: chown -R %d:%d %s"
+            throw new IOException("user %d cannot enter the guest's data, which belongs to another user: chown -R %d:%d %s"
                     .formatted(account.user(), account.user(), account.group(), live));
         }
         if (!closed.isEmpty()) {
@@ -88,7 +88,7 @@ final class DataFolder {
         asking.getOutputStream().close();
         String said = new String(asking.getInputStream().readAllBytes(), Charset.defaultCharset()).strip();
         if (ended(asking) != 0) {
-            throw new IOException("user %d cannot be taken on: %s".formatted(account.user(), said));
+            throw new IOException("cannot switch to user %d: %s".formatted(account.user(), said));
         }
         return said;
     }
@@ -98,7 +98,7 @@ final class DataFolder {
             return asking.waitFor();
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the guest's account was tried", ending);
+            throw new IOException("interrupted while checking the guest's account", ending);
         }
     }
 

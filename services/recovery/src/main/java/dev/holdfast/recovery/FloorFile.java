@@ -27,7 +27,7 @@ final class FloorFile {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException damaged) {
-            throw new IOException(file + " is damaged: '" + text + "' is no epoch", damaged);
+            throw new IOException(file + " is damaged: '" + text + "' is not an epoch", damaged);
         }
     }
 

@@ -53,7 +53,7 @@ public record MemoryMoves(MemoryFolder memories, Target target) {
         try {
             memories.forgetAll();
         } catch (IOException failed) {
-            LOG.warn("memories of machines are left in {}: {}", memories.folder(), failed.getMessage());
+            LOG.warn("cannot remove saved memory in {}: {}", memories.folder(), failed.getMessage());
         }
     }
 
@@ -65,7 +65,7 @@ public record MemoryMoves(MemoryFolder memories, Target target) {
         try {
             memories.forget(guest);
         } catch (IOException failed) {
-            LOG.warn("an old memory of {} is left in {}: {}", guest, memories.folder(), failed.getMessage());
+            LOG.warn("cannot remove old saved memory of {} in {}: {}", guest, memories.folder(), failed.getMessage());
         }
     }
 
@@ -84,7 +84,7 @@ public record MemoryMoves(MemoryFolder memories, Target target) {
                 }
             }
         } catch (IOException | UncheckedIOException failed) {
-            LOG.warn("old memories of machines are left in {}: {}", memories.folder(), failed.getMessage());
+            LOG.warn("cannot remove old saved memory in {}: {}", memories.folder(), failed.getMessage());
         }
     }
 

@@ -126,7 +126,7 @@ public final class RecoveryService implements AutoCloseable {
             }
             case Received.Removal removal -> { }
             case Received.Undecodable undecodable ->
-                LOG.warn("{} is no command and is left alone: {}", undecodable.origin(), undecodable.sentence());
+                LOG.warn("{} is not a command and is ignored: {}", undecodable.origin(), undecodable.sentence());
         }
     }
 
@@ -139,7 +139,7 @@ public final class RecoveryService implements AutoCloseable {
                 worker.onStart(start);
             }
             case StopGuest stop -> worker.onStop(stop);
-            default -> LOG.warn("no order for recovery: {}", order.summary());
+            default -> LOG.warn("ignored a command that is not for recovery: {}", order.summary());
         }
     }
 

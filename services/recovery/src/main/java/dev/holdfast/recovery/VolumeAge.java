@@ -33,7 +33,7 @@ final class VolumeAge {
         }
         Optional<GuestState> known = awaitKnown(order);
         if (known.isEmpty()) {
-            return Optional.of("what the log says of its copies has not been read here yet");
+            return Optional.of("this node has not read the state of its replicas yet");
         }
         Optional<Snapshot> copy = newestElsewhere(known.get());
         return copy.isPresent() && node.volumes().wentBack(order.guest(), copy.get())

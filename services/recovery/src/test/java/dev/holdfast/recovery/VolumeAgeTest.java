@@ -50,7 +50,7 @@ class VolumeAgeTest {
     @Test
     void nothingStartsBeforeTheLogWasReadThatFar() throws Exception {
         assertThat(refusal(start(9, false), snapshot(5, 4), Map.of())).get().asString()
-                .contains("has not been read here yet");
+                .contains("has not read the state of its replicas yet");
     }
 
     /** On a log that was read up to the start under epoch 6. */

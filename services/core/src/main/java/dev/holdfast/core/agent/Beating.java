@@ -114,7 +114,7 @@ public final class Beating {
     public Beat beat() {
         if (suspended()) {
             lease.lapse(Lapsed.Reason.SUSPENDED);
-            return new Beat.Over(Lapsed.Reason.SUSPENDED, "the machine was suspended: its clocks parted");
+            return new Beat.Over(Lapsed.Reason.SUSPENDED, "the machine was suspended: its clocks no longer agree");
         }
         // First what is quoted, then the clocks, then the sending: all that is quoted happened before sentAt.
         Map<String, Heartbeat.Seen> quoted = seen.get();

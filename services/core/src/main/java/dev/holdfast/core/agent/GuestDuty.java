@@ -73,7 +73,7 @@ public final class GuestDuty {
         boolean mine = order.node().equals(node) && order.incarnation().equals(incarnation);
         return !mine || running.contains(guest)
                 ? Optional.empty()
-                : Optional.of(refused(order, "the floor cannot be read: " + why));
+                : Optional.of(refused(order, "the epoch floor cannot be read: " + why));
     }
 
     /** It is about to be started: every beat names it from here on. The floor has to be durable before it runs. */

@@ -44,8 +44,8 @@ public final class IncarnationRule {
     public static Next next(Machine machine, Incarnation onLog, Replaced replaced) {
         if (replaced != null && !replaced.machine().equals(machine.id())) {
             return new Next.Refuse("the machine of this node was replaced by " + replaced.machine()
-                    + ", and this one is " + machine.id() + ": it must never run the node again. What is on its disk can "
-                    + "be looked at, and saved");
+                    + ", and this one is " + machine.id() + ": it must never run the node again. You can still read and save "
+                    + "the data on its disk");
         }
         Filed filed = machine.filed();
         if (filed == null) {
@@ -66,6 +66,6 @@ public final class IncarnationRule {
         return onLog == null
                 ? new Next.Begin(new Incarnation(1, 1))
                 : new Next.Refuse("the log knows this node as " + onLog + ", but its incarnation file is missing: "
-                        + "what it had promised is lost. Confirm that nothing of it runs and replace the node");
+                        + "its safety state is lost. Confirm that none of its guests runs, then replace the node");
     }
 }

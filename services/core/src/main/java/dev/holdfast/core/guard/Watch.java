@@ -134,7 +134,7 @@ public sealed interface Watch {
                 return new Step.Denied(Refusal.EXPIRED, "incarnation " + incarnation + " was not fed in time");
             }
             if (!incarnation.equals(other)) {
-                return new Step.Denied(Refusal.OTHER_INCARNATION, "armed is " + incarnation + ", not " + other);
+                return new Step.Denied(Refusal.OTHER_INCARNATION, "the armed incarnation is " + incarnation + ", not " + other);
             }
             return null;
         }

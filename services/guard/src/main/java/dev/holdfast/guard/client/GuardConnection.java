@@ -57,7 +57,7 @@ final class GuardConnection implements AutoCloseable {
     <T extends Reply> CompletableFuture<Answer<T>> ask(Request request, Class<T> expected) {
         Pending<T> question = new Pending<>(expected, new CompletableFuture<>());
         if (pending.size() >= PENDING_LIMIT) {
-            question.refuse(Refusal.NO_ANSWER, PENDING_LIMIT + " requests are unanswered: the guard stands still");
+            question.refuse(Refusal.NO_ANSWER, PENDING_LIMIT + " requests are unanswered: the guard is not responding");
             return question.answer();
         }
         long id = lastId.incrementAndGet();

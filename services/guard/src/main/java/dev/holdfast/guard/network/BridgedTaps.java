@@ -34,7 +34,7 @@ public final class BridgedTaps {
         try {
             TapDevice.make(tap.name(), tap.user());
         } catch (KernelSocket.Refused refused) {
-            throw new IOException("bridge: no interface can be made on it: " + (refused.lacksRight()
+            throw new IOException("bridge: cannot create an interface on it: " + (refused.lacksRight()
                     ? "run the node as root, or give it the capability NET_ADMIN and /dev/net/tun"
                     : refused.getMessage() + " (is the module tun loaded?)"), refused);
         }
@@ -48,7 +48,7 @@ public final class BridgedTaps {
                     Map.of(HARDWARE, hardware, MASTER, master)));
         } catch (IOException cannot) {
             remove(tap.name());
-            throw new IOException("bridge: " + tap.bridge() + " does not take an interface: " + cannot.getMessage(), cannot);
+            throw new IOException("bridge: " + tap.bridge() + " does not accept a new interface: " + cannot.getMessage(), cannot);
         }
     }
 

@@ -112,20 +112,20 @@ public final class Interfaces {
 
     private void refuseIfPresent(GuestAddress address) throws IOException {
         if (entries().stream().anyMatch(entry -> Arrays.equals(entry.local(), address.bytes()))) {
-            throw new IOException("address: this machine has " + address.address() + " already, and not from Holdfast: "
-                    + "remove it ('ip address show to " + address.address() + "' says where it is), or give the guest another");
+            throw new IOException("address: this machine has " + address.address() + " already, and Holdfast did not add it: "
+                    + "remove it ('ip address show to " + address.address() + "' shows where it is), or give the guest another");
         }
     }
 
     private static String notAdded(GuestAddress address, KernelSocket.Refused refused) {
         return refused.errno() == EEXIST
-                ? "address: " + address + " is there already, and not from Holdfast: remove it, or give the guest another"
+                ? "address: " + address + " exists already, and Holdfast did not add it: remove it, or give the guest another"
                 : address + " cannot be added: " + because(refused, "NET_ADMIN");
     }
 
     private static String because(KernelSocket.Refused refused, String capability) {
         return refused.lacksRight()
-                ? "the node may not, run it as root or give it the capability " + capability
+                ? "permission denied, run the node as root or give it the capability " + capability
                 : refused.getMessage();
     }
 
@@ -166,9 +166,9 @@ public final class Interfaces {
 
     private Link usable(String name) throws IOException {
         Link link = link(name).orElseThrow(() -> new IOException("interface: this machine has no '" + name
-                + "': make it, or name one that it has ('ip link' lists them)"));
+                + "': create it, or use an existing one ('ip link' lists them)"));
         if (!link.up()) {
-            throw new IOException("interface: '" + name + "' is down: switch it on, 'ip link set " + name + " up'");
+            throw new IOException("interface: '" + name + "' is down: bring it up with 'ip link set " + name + " up'");
         }
         return link;
     }

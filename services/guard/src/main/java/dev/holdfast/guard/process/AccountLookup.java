@@ -87,7 +87,7 @@ public final class AccountLookup {
             // One entry fits into the pipe, so it can be waited for before it is read.
             if (!process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("'" + said + "' did not answer within " + LONGEST_SECONDS
-                        + " s: look at the services that /etc/nsswitch.conf names");
+                        + " s: check the services listed in /etc/nsswitch.conf");
             }
             if (process.exitValue() == NOT_FOUND) {
                 return Optional.empty();

@@ -40,7 +40,7 @@ public final class GuestSecrets {
         try {
             return remembered(read(Path.of(written.substring(Passwords.IN_FILE.length()))));
         } catch (AccessDeniedException closed) {
-            throw new IOException(field + ": '" + written + "' cannot be read: give the file to the user of the node", closed);
+            throw new IOException(field + ": '" + written + "' cannot be read: make the node's user the owner of the file", closed);
         } catch (IOException unusable) {
             throw new IOException(field + ": '" + written + "' " + unusable.getMessage(), unusable);
         }
@@ -61,7 +61,7 @@ public final class GuestSecrets {
 
     private static String read(Path file) throws IOException {
         if (!file.isAbsolute() || !Files.isRegularFile(file)) {
-            throw new IOException("is no file on this node: create it on every node, and name it by its absolute path");
+            throw new IOException("is not a file on this node: create it on every node, and name it by its absolute path");
         }
         if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
             throw new IOException("can be read by every user: chmod 600 " + file);

@@ -17,10 +17,10 @@ public record GuestAddress(String interfaceName, String address, int prefix) {
             throw new IllegalArgumentException("interface: is empty, name a network interface, for example eth1");
         }
         if (parsed(address) == null) {
-            throw new IllegalArgumentException("address: '" + address + "' is no IPv4 address, for example 10.77.0.50");
+            throw new IllegalArgumentException("address: '" + address + "' is not an IPv4 address, for example 10.77.0.50");
         }
         if (prefix < 1 || prefix > Integer.SIZE) {
-            throw new IllegalArgumentException("prefix: " + prefix + " is no length of a network, 1 to 32");
+            throw new IllegalArgumentException("prefix: " + prefix + " is not a prefix length from 1 to 32");
         }
     }
 

@@ -24,7 +24,7 @@ public record Tap(String name, String bridge, long user) {
 
     private static void requireName(String field, String value) {
         if (!INTERFACE.matcher(value).matches()) {
-            throw new IllegalArgumentException(field + ": '" + value + "' is no name of an interface, 1 to 15 letters and digits");
+            throw new IllegalArgumentException(field + ": '" + value + "' is not an interface name: use 1 to 15 letters and digits");
         }
     }
 

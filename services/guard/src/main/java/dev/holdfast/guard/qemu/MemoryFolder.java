@@ -88,7 +88,7 @@ public record MemoryFolder(Path folder) {
                 throw new IOException("there is no room for it in " + folder);
             }
             if (isAnotherOnItsWay()) {
-                throw new IOException("that of another machine is on its way");
+                throw new IOException("the memory of another machine is being transferred");
             }
             OutputStream file = create(file(label.guest(), "saving"));
             label.write(file);
@@ -246,7 +246,7 @@ public record MemoryFolder(Path folder) {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0 || line.length() == LONGEST_LINE) {
-                throw new IOException("a saved memory that ends, or never begins");
+                throw new IOException("the saved memory is empty or incomplete");
             }
             line.append((char) next);
         }

@@ -105,7 +105,7 @@ public final class MonitorDialog implements Closeable {
             }
             receive(end);
         }
-        throw new IOException("QEMU's answer does not end");
+        throw new IOException("QEMU's answer is too long");
     }
 
     private void receive(long end) throws IOException {

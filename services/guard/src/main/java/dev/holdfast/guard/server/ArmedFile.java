@@ -38,7 +38,7 @@ final class ArmedFile {
         try {
             DurableFile.replace(file, machine + " " + incarnation + "\n");
         } catch (IOException cannot) {
-            throw new UncheckedIOException("the armed incarnation cannot be filed", cannot);
+            throw new UncheckedIOException("the armed incarnation cannot be saved", cannot);
         }
     }
 }

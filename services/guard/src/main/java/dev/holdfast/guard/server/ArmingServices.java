@@ -48,7 +48,7 @@ final class ArmingServices {
         boolean alive = process.isAlive() && !process.equals(guard);
         nextLook = alive ? now.plus(KILL_AGAIN) : null;
         if (alive) {
-            log.say("killing the services (" + process + "): no sign of them for " + RETURN_WITHIN);
+            log.say("killing the services (" + process + "): no response for " + RETURN_WITHIN);
             process.kill();
         }
     }

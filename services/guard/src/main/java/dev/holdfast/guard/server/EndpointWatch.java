@@ -62,9 +62,9 @@ final class EndpointWatch {
                 throw failed;
             }
             loop.execute(() -> listen(server));
-            return "somebody removed " + endpoint.socket() + ": it is there again";
+            return endpoint.socket() + " was removed and has been created again";
         } catch (IOException failed) {
-            return "somebody removed " + endpoint.socket() + ", and it cannot be made again: " + failed.getMessage();
+            return endpoint.socket() + " was removed and cannot be created again: " + failed.getMessage();
         }
     }
 

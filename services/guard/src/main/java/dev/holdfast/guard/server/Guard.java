@@ -192,7 +192,7 @@ final class Guard {
 
     private void arm(Peer peer, Request.Arm arm, Asker asker, Duration now) {
         if (ending) {
-            asker.refuse(Refusal.GUARD_ENDING, "the guard was told to end");
+            asker.refuse(Refusal.GUARD_ENDING, "the guard is shutting down");
             return;
         }
         if (peer == armedBy && watch instanceof Watch.Armed armed && armed.incarnation().equals(arm.incarnation())) {

@@ -105,7 +105,7 @@ public final class GuardProcess {
             loop.execute(() -> guard.end("the supervisor has gone"));
         });
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            loop.execute(() -> guard.end("told to terminate"));
+            loop.execute(() -> guard.end("asked to terminate"));
             awaitOver();
         }));
     }

@@ -25,7 +25,7 @@ public record GuardSettings(String node, String machine, Path runFolder) {
             throw new IllegalArgumentException("--name: is empty, give the node's name");
         }
         if (!Files.isDirectory(runFolder)) {
-            throw new IllegalArgumentException("--run: '" + runFolder + "' is no folder, create it");
+            throw new IllegalArgumentException("--run: '" + runFolder + "' is not a folder, create it");
         }
     }
 

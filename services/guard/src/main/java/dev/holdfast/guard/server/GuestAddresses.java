@@ -53,7 +53,7 @@ final class GuestAddresses {
             }
             file.write(List.of());
         } catch (IOException cannot) {
-            log.say("addresses that an earlier guard left are not removed, the kernel will: " + cannot.getMessage());
+            log.say("cannot remove the addresses of an earlier guard; the kernel will remove them: " + cannot.getMessage());
         }
     }
 

@@ -106,7 +106,7 @@ final class GuestGroups {
         try {
             group.remove();
         } catch (IOException left) {
-            log.say("an empty cgroup is left: " + left.getMessage());
+            log.say("cannot remove an empty cgroup: " + left.getMessage());
         }
     }
 
@@ -149,7 +149,7 @@ final class GuestGroups {
             }
             if (!ignored.isEmpty()) {
                 String line = "holdfast: " + String.join(" and ", ignored) + " not limited: this node has no cgroup v2 with that"
-                        + " controller of its own, as the systemd unit holdfast@ gives it\n";
+                        + " controller. The systemd unit holdfast@ provides one\n";
                 // The log's disk may hang, and other guests are waiting for their start.
                 Thread.ofPlatform().daemon().name("limits-" + order.guest()).start(() -> tell(line));
             }

@@ -212,7 +212,7 @@ final class GuestRun {
             case GuestPhase.Stilling stilling -> {
                 stilling.freezing().undo();
                 stilling.asker()
-                        .refuse(Refusal.TOOK_TOO_LONG, order.guest() + " did not come to a stand in time");
+                        .refuse(Refusal.TOOK_TOO_LONG, order.guest() + " did not freeze in time");
             }
             case GuestPhase.Frozen frozen -> {
                 frozen.freezing().undo();

@@ -35,7 +35,7 @@ final class GuestTaps {
                 log.say("removed interface " + name + ", which an earlier guard left");
             }
         } catch (IOException cannot) {
-            log.say("interfaces that an earlier guard left are not removed: " + cannot.getMessage());
+            log.say("cannot remove the interfaces of an earlier guard: " + cannot.getMessage());
         }
     }
 

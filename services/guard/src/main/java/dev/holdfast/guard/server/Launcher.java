@@ -148,14 +148,14 @@ final class Launcher {
     private static String impossible(StartOrder order) {
         File program = new File(order.command().getFirst());
         if (!order.directory().toFile().isDirectory()) {
-            return "directory: '" + order.directory() + "' is no folder, create it";
+            return "directory: '" + order.directory() + "' is not a folder, create it";
         }
         if (program.isAbsolute() && !program.canExecute()) {
             return "command: '" + program + "' is not an executable file";
         }
         File logFolder = order.log().toFile().getParentFile();
         if (!logFolder.isDirectory()) {
-            return "log: '" + logFolder + "' is no folder, create it";
+            return "log: '" + logFolder + "' is not a folder, create it";
         }
         if (order.log().toFile().exists() && !order.log().toFile().canWrite()) {
             return "log: '" + order.log() + "' cannot be written";
@@ -171,7 +171,7 @@ final class Launcher {
         boolean permitted = launch.permitted().test(launch.order());
         if (!permitted) {
             launch.outcome()
-                    .failed(Refusal.LAUNCH_FAILED, "the guard expired or was told to end before it could start");
+                    .failed(Refusal.LAUNCH_FAILED, "the guard expired or began to shut down before it could start");
         }
         return permitted;
     }

@@ -66,7 +66,7 @@ final class Presence {
 
     void mayRun(Incarnation incarnation, Map<String, Long> guests, Asker asker) {
         if (present == null || !present.incarnation().equals(incarnation)) {
-            asker.refuse(Refusal.OTHER_INCARNATION, "incarnation " + incarnation + " is not the present one");
+            asker.refuse(Refusal.OTHER_INCARNATION, "incarnation " + incarnation + " is not the current one");
             return;
         }
         running = guests;
@@ -81,7 +81,7 @@ final class Presence {
     /** @param none whether there is no guest, so that nobody has to be waited for */
     void endGuests(Incarnation incarnation, String why, boolean none, Asker asker) {
         if (present == null || !present.incarnation().equals(incarnation)) {
-            asker.refuse(Refusal.OTHER_INCARNATION, "incarnation " + incarnation + " is not the present one");
+            asker.refuse(Refusal.OTHER_INCARNATION, "incarnation " + incarnation + " is not the current one");
             return;
         }
         ending = asker;

@@ -156,7 +156,7 @@ final class Supervisor {
         if (stop != Stop.NOT_ASKED) {
             return;
         }
-        log.say("stopping: the node has " + settings.stopWait() + " to end, beside the time that its guests take");
+        log.say("stopping: the node has " + settings.stopWait() + " to stop, plus the time its guests need");
         ServiceManager.ofThisProcess().stopping("guests and services are being ended");
         try {
             Files.writeString(stoppingMarker(), ProcessIdentity.self() + "\n");

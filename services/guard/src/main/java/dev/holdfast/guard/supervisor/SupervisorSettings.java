@@ -97,7 +97,7 @@ public record SupervisorSettings(
         try {
             return Duration.parse(text);
         } catch (DateTimeParseException bad) {
-            throw new IllegalArgumentException("stop-wait: '" + text + "' is no duration, for example PT30S", bad);
+            throw new IllegalArgumentException("stop-wait: '" + text + "' is not a duration, for example PT30S", bad);
         }
     }
 

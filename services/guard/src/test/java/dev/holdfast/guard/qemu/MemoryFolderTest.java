@@ -74,7 +74,7 @@ class MemoryFolderTest {
     @Test
     void oneMachineLeavesAtATime() throws Exception {
         save("shop", 3);
-        assertThatThrownBy(() -> save("mail", 3)).hasMessage("that of another machine is on its way");
+        assertThatThrownBy(() -> save("mail", 3)).hasMessage("the memory of another machine is being transferred");
 
         source.forget("shop");
         save("mail", 3);

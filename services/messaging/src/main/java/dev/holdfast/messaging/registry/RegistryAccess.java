@@ -73,7 +73,7 @@ public final class RegistryAccess {
         open.removeAll(Set.of(
                 PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE));
         if (!open.isEmpty()) {
-            throw new RegistryException(VARIABLE + " = " + file + ": others may read or write it, and there are secrets in it: "
+            throw new RegistryException(VARIABLE + " = " + file + ": it holds secrets, but other users can read or write it. Run "
                     + "'chmod 600 " + file + "'");
         }
     }

@@ -119,7 +119,7 @@ public final class RegistryClient implements AutoCloseable {
         RegisteredSchemas all = new RegisteredSchemas(version, url.toString(), registered);
         all.ambiguity(catalogue).ifPresent(sentence -> {
             throw new RegistryException("schema registry " + url + ": its ids cannot be used: " + sentence
-                    + ". A registry that counts its ids from elsewhere can be");
+                    + ". Use a registry whose ids start at another number");
         });
         return all;
     }
@@ -127,7 +127,7 @@ public final class RegistryClient implements AutoCloseable {
     private int id(String path, PublishedSchema schema) throws IOException {
         JsonNode id = RegistryHttp.field(ask("POST", path, Map.of("schema", schema.schema().toString())), "id");
         if (!id.isInt()) {
-            throw new IOException("the id in the answer is no number of 32 bits");
+            throw new IOException("the id in the answer is not a 32-bit number");
         }
         return id.intValue();
     }

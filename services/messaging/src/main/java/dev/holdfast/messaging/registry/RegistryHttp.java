@@ -32,7 +32,7 @@ final class RegistryHttp {
     static final class ForeignAnswer extends IOException {
 
         ForeignAnswer(int status) {
-            super("the answer (HTTP " + status + ") is not one of a schema registry");
+            super("the answer (HTTP " + status + ") is not from a schema registry");
         }
     }
 

@@ -99,7 +99,7 @@ public final class AccessRules {
         try (InputStream resource = AccessRules.class.getResourceAsStream(RESOURCE)) {
             return (Map<String, Map<String, String>>) new Load(LoadSettings.builder().build()).loadFromInputStream(
                     Optional.ofNullable(resource).orElseThrow(() ->
-                            new IllegalStateException("acls.yaml is missing in the program: built without infra/?")));
+                            new IllegalStateException("acls.yaml is missing from this build: build it with the infra/ folder")));
         } catch (IOException unreadable) {
             throw new UncheckedIOException("cannot read acls.yaml", unreadable);
         }

@@ -79,7 +79,7 @@ public final class AccessTopic {
                 AccessList read = AccessList.parse(Objects.requireNonNullElse(record.value(), new byte[0]));
                 newest = read.version() > newest.version() ? read : newest;
             } catch (IOException foreign) {
-                LOG.warn("{}@{} is no access list and changes nothing", NAME, record.offset());
+                LOG.warn("{}@{} is not an access list and is ignored", NAME, record.offset());
             }
         }
         return !records.isEmpty();

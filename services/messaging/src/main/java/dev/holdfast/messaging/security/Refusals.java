@@ -30,11 +30,11 @@ final class Refusals {
         }
         return NodeCertificate.of(each).flatMap(named -> {
             if (named.isShutOutBy(list)) {
-                return Optional.of("is of a machine that was shut out");
+                return Optional.of("belongs to a machine that was shut out");
             }
             boolean signs = each.getBasicConstraints() >= 0;
             return signs && NodeCertificate.of(first).filter(named::maySign).isEmpty()
-                    ? Optional.of("is none that node " + named.node() + " may make")
+                    ? Optional.of("is not one that node " + named.node() + " may issue")
                     : Optional.empty();
         });
     }

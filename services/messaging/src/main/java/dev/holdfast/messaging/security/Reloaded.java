@@ -36,7 +36,7 @@ final class Reloaded<T> {
                 present = read.get();
                 LOG.info("certificates were read anew from {}", files);
             } catch (RuntimeException unusable) {
-                LOG.error("certificates in {} cannot be used, those before stay in force: {}", files, unusable.toString());
+                LOG.error("certificates in {} cannot be used, the previous ones stay in use: {}", files, unusable.toString());
             }
         }
         return present;

@@ -75,7 +75,7 @@ class RegistryAccessTest {
 
         assertThatThrownBy(() -> RegistryAccess.read(file))
                 .isInstanceOf(RegistryException.class)
-                .hasMessage("HOLDFAST_REGISTRY_CONFIG = " + file + ": others may read or write it, and there are secrets in it: "
+                .hasMessage("HOLDFAST_REGISTRY_CONFIG = " + file + ": it holds secrets, but other users can read or write it. Run "
                         + "'chmod 600 " + file + "'");
     }
 

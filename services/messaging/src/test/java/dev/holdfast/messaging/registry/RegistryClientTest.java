@@ -57,7 +57,7 @@ class RegistryClientTest {
                     .isInstanceOf(RegistryException.class)
                     .hasMessage("schema registry " + registry.url() + ": its ids cannot be used: the id " + taken
                             + " is given to node.heartbeats-value version 1 and derived from the content of "
-                            + "audit.journal-value version " + journal.version() + ". A registry that counts its ids from elsewhere can be");
+                            + "audit.journal-value version " + journal.version() + ". Use a registry whose ids start at another number");
         }
     }
 

@@ -43,7 +43,7 @@ public final class BrokerProperties {
     private static Properties shared() {
         try (InputStream resource = BrokerProperties.class.getResourceAsStream(RESOURCE)) {
             if (resource == null) {
-                throw new IllegalStateException("broker.properties is missing in the program: built without infra/?");
+                throw new IllegalStateException("broker.properties is missing from this build: build it with the infra/ folder");
             }
             Properties properties = new Properties();
             properties.load(resource);

@@ -83,7 +83,7 @@ public final class BrokerStorage {
         }
         String id = properties.getProperty("directory.id");
         if (id == null) {
-            throw new IOException(logDir.resolve(META) + " names no directory.id");
+            throw new IOException(logDir.resolve(META) + " has no directory.id");
         }
         return Uuid.fromString(id);
     }

@@ -90,7 +90,7 @@ final class CrashRecovery {
      */
     static Optional<String> doubt(BrokerRegistration last, Uuid directory, long quorumLogEnd, long quorumEnd) {
         if (!last.directories().contains(directory)) {
-            return Optional.of("its disk is another one than that of its last registration");
+            return Optional.of("its disk is not the one it last registered with");
         }
         if (quorumLogEnd <= last.epoch()) {
             return Optional.of("its disk is older than its last registration");
@@ -119,7 +119,7 @@ final class CrashRecovery {
                     new CleanShutdownFileHandler(logDir.getPath()).delete();
                 }
             }
-            missing.ifPresent(what -> LOG.warn("the disk has forgotten what it had written: {}", what));
+            missing.ifPresent(what -> LOG.warn("the disk has lost written data: {}", what));
             return missing;
         } finally {
             scheduler.shutdown();

@@ -153,7 +153,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         BrokerGone() {
-            super("the broker has ended itself", null, false, false);
+            super("the broker stopped by itself", null, false, false);
         }
     }
 }

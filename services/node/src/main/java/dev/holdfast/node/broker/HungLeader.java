@@ -144,7 +144,7 @@ final class HungLeader {
         if (orders.isEmpty()) {
             return;
         }
-        LOG.warn("nothing was written under broker {} for too long, as if its disk hung: {} partitions get another leader",
+        LOG.warn("broker {} has written nothing for too long, so its disk may hang: moving {} partitions to another leader",
                 leader, orders.size());
         try {
             ControllerRequestContext context = new ControllerRequestContext(new RequestHeaderData(), KafkaPrincipal.ANONYMOUS,
@@ -154,7 +154,7 @@ final class HungLeader {
             controller.controller().electLeaders(context, elections(orders.keySet()))
                     .get(ANSWERS_WITHIN_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException notNow) {
-            LOG.warn("broker {} keeps the lead for now: {}", leader, notNow.toString());
+            LOG.warn("broker {} stays leader for now: {}", leader, notNow.toString());
         }
     }
 

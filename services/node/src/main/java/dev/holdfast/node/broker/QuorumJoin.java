@@ -71,7 +71,7 @@ public final class QuorumJoin implements NodeService {
             }
             Files.deleteIfExists(mark);
         } catch (IOException failed) {
-            LOG.error("this node's controller does not become a voter: {}", failed.toString());
+            LOG.error("this node's controller cannot become a voter: {}", failed.toString());
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
@@ -95,7 +95,7 @@ public final class QuorumJoin implements NodeService {
                         .get();
                 LOG.info("this node's controller is a voter of the brokers' quorum now");
             } else if (!voter.get().equals(own)) {
-                LOG.warn("another machine with id {} is a voter of the brokers' quorum: this one goes on without",
+                LOG.warn("another machine with id {} is a voter of the brokers' quorum: this node runs without a vote",
                         config.id());
             }
             return true;

@@ -37,7 +37,7 @@ public final class VoterRemoval {
             }
         } catch (ExecutionException | KafkaException failed) {
             throw new IOException(
-                    "the brokers do not give up the vote of this node's older disk: " + failed.getMessage(), failed);
+                    "cannot remove this node's old disk from the brokers' quorum: " + failed.getMessage(), failed);
         }
     }
 }

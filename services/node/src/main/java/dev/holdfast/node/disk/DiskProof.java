@@ -64,7 +64,7 @@ public final class DiskProof {
         }
         // A person's word, for a cluster whose disks are all images, of different moments.
         if (Files.deleteIfExists(folder.machine().resolve(TRUSTED))) {
-            LOG.warn("this disk is taken for the newest one, as {} says", TRUSTED);
+            LOG.warn("this disk is trusted to be the newest because the file {} was there", TRUSTED);
             return true;
         }
         Map<String, KnownBeats> answers = others.ask();
@@ -85,7 +85,7 @@ public final class DiskProof {
 
     private boolean isSettled(NodePast past, PeerBeats others, Map<String, KnownBeats> answers) throws IOException {
         if (answers.isEmpty()) {
-            say("no other node answers, and without one it cannot be known whether this disk went back");
+            say("no other node answers. One is needed to check whether this disk went back to an older state");
             return mayAskElsewhere() && isSettled(byLog(past)).orElseGet(others::haveBrokers);
         }
         Optional<String> doubt = doubt(past, answers);
@@ -131,8 +131,8 @@ public final class DiskProof {
                 .filter(answer -> answer.getValue().of(config.node()).filter(past::isContradictedBy).isPresent())
                 .findFirst()
                 .map(answer -> answer.getKey() + " knows " + NodePast.text(answer.getValue().of(config.node()).orElseThrow())
-                        + " of this node, and its own disk only " + past.text() + ": the disk went back. The log of the others "
-                        + "decides, which takes two of them");
+                        + " of this node, but its disk has only " + past.text() + ": the disk went back. The log of the other nodes "
+                        + "decides; two of them must be running");
     }
 
     private boolean haveForgotten(NodePast past, Map<String, KnownBeats> answers) {
@@ -154,7 +154,7 @@ public final class DiskProof {
 
     private void say(String why) {
         if (!why.equals(said)) {
-            LOG.warn("this node does not begin: {}", why);
+            LOG.warn("this node cannot start yet: {}", why);
             said = why;
             reasons.accept(why);
         }

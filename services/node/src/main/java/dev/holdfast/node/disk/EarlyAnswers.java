@@ -32,7 +32,7 @@ final class EarlyAnswers implements AutoCloseable {
     private final String node;
     private final BeatsFile beats;
     private final ServerSocket listening;
-    private volatile String reason = "its broker waits for those of other nodes";
+    private volatile String reason = "its broker is waiting for the brokers of other nodes";
 
     private EarlyAnswers(String node, BeatsFile beats, ServerSocket listening) {
         this.node = node;
@@ -86,7 +86,7 @@ final class EarlyAnswers implements AutoCloseable {
         switch (path(request(asking.getInputStream()))) {
             case PeerBeats.PATH -> write(asking, "200 OK", beats.read().text());
             case "/live" -> write(asking, "200 OK", node + " is live\n");
-            default -> write(asking, "503 Service Unavailable", node + " does not begin: " + reason + "\n");
+            default -> write(asking, "503 Service Unavailable", node + " cannot start yet: " + reason + "\n");
         }
     }
 

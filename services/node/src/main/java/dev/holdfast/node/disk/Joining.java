@@ -56,7 +56,7 @@ final class Joining {
         new IncarnationFile(folder.machine()).write(new Filed("before it joined anew", new Incarnation(granted.boot() - 1, 1)));
         DiskId.write(folder.machine(), order.disk());
         JoinAnew.done(folder.machine());
-        LOG.warn("this node joins anew as {}, from boot {} on: {}", disk, granted.boot(), order.why());
+        LOG.warn("this node rejoins as {}, starting at boot {}: {}", disk, granted.boot(), order.why());
     }
 
     /** The decision that this disk is the node from now on, as that of another machine would be. */
@@ -71,7 +71,7 @@ final class Joining {
                 pause = ask(node, disk, order.why());
             } catch (KafkaException noAnswer) {
                 LOG.debug("the log of the others does not answer: {}", noAnswer.toString());
-                reasons.accept(order.why() + ". It joins anew once the other nodes serve the log");
+                reasons.accept(order.why() + ". It rejoins once the other nodes serve the log");
             }
             Thread.sleep(pause);
         }
@@ -85,7 +85,7 @@ final class Joining {
             case ABSENT, LIVE, SUSPECT, LAPSED -> null;
         };
         if (request == null) {
-            reasons.accept(why + ". It joins anew once it is fenced; the log says that it is "
+            reasons.accept(why + ". It rejoins once it is fenced; at present it is "
                     + node.liveness().name().toLowerCase(Locale.ROOT));
             return AGAIN;
         }
@@ -94,7 +94,7 @@ final class Joining {
         if (answer.accepted()) {
             return Duration.ZERO;
         }
-        reasons.accept(why + ". It cannot join anew yet: " + answer.text());
+        reasons.accept(why + ". It cannot rejoin yet: " + answer.text());
         return AFTER_REFUSAL;
     }
 

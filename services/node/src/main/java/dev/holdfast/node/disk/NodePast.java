@@ -44,15 +44,15 @@ public record NodePast(String machineId, String disk, Incarnation incarnation, K
         boolean isReplaced = onLog.replaced() != null && !onLog.replaced().machine().equals(disk);
         if (isReplaced && !DiskId.isOfMachine(onLog.replaced().machine(), machineId)) {
             return new Verdict.Wait("the machine of this node was replaced by " + onLog.replaced().machine()
-                    + ", and this one is " + disk + ": it must never run the node again. What is on its disk can be looked at, "
-                    + "and saved");
+                    + ", and this one is " + disk + ": it must never run the node again. You can still read and save "
+                    + "the data on its disk");
         }
         if (isCut) {
-            return new Verdict.Wait("the log went back: it lacks " + text(filed) + " of this node, which it once took. The other "
-                    + "nodes run an older image of it; this machine has the longer one");
+            return new Verdict.Wait("the log went back: it lacks " + text(filed) + " of this node, which it had accepted. The other "
+                    + "nodes have an older copy of the log; this machine has the longer one");
         }
         if (isReplaced) {
-            return new Verdict.DiskWentBack("this machine has joined anew since, as " + onLog.replaced().machine());
+            return new Verdict.DiskWentBack("this machine has since rejoined as " + onLog.replaced().machine());
         }
         KnownBeat known = onLog.liveness() == Liveness.ABSENT
                 ? null
@@ -63,7 +63,7 @@ public record NodePast(String machineId, String disk, Incarnation incarnation, K
     /** @param known the newest beat of this node on the log; null if there is none */
     public Verdict against(KnownBeat known) {
         return isContradictedBy(known)
-                ? new Verdict.DiskWentBack("the log knows " + text(known) + " of this node, and its disk only " + text())
+                ? new Verdict.DiskWentBack("the log knows " + text(known) + " of this node, but its disk has only " + text())
                 : new Verdict.Sound();
     }
 
@@ -82,6 +82,6 @@ public record NodePast(String machineId, String disk, Incarnation incarnation, K
     }
 
     static String text(KnownBeat beat) {
-        return "beat " + beat.seq() + " of incarnation " + beat.incarnation();
+        return "heartbeat " + beat.seq() + " of incarnation " + beat.incarnation();
     }
 }

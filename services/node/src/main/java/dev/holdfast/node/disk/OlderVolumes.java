@@ -32,7 +32,7 @@ public final class OlderVolumes {
         for (String guest : driver.guests()) {
             if (driver.hasLive(guest)) {
                 driver.setAside(guest, FoundBranch.ofOlderDisk(), driver.divergence(guest, ""));
-                LOG.warn("the volume of {} is an older one and is kept as a branch", guest);
+                LOG.warn("the volume of {} is outdated and is kept as a branch", guest);
             }
         }
         Files.delete(mark(machineFolder));

@@ -92,7 +92,7 @@ final class PeerLog {
         if (!isThatOfTheCluster) {
             String cluster = log.settings().map(ClusterSettings::clusterId).orElse("none yet");
             if (!cluster.equals(config.cluster().clusterId())) {
-                throw new KafkaException("the log is that of another cluster: " + cluster);
+                throw new KafkaException("the log belongs to another cluster: " + cluster);
             }
             isThatOfTheCluster = true;
         }
@@ -131,7 +131,7 @@ final class PeerLog {
                 }
             }
         }
-        throw new TimeoutException("nobody answered within " + ANSWER.toSeconds() + " s: there is no decision maker");
+        throw new TimeoutException("no answer within " + ANSWER.toSeconds() + " s: there is no decision maker");
     }
 
     private static Optional<Answer> answerTo(String id, Received received) {

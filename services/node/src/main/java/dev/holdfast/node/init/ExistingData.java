@@ -7,7 +7,7 @@ public final class ExistingData extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     ExistingData(Path folder) {
-        super(folder + " already holds data: init never writes over it. Start the cluster that is there, "
-                + "or name another folder, or remove this one yourself");
+        super(folder + " already holds data: init never overwrites it. Start that cluster, "
+                + "choose another folder, or remove this one");
     }
 }

@@ -49,7 +49,7 @@ sealed interface LinksCommand {
             case "delay/3" -> new Delay(direction(words, cluster), delay(words.get(3)));
             case "reload/0" -> new Reload();
             case "status/0" -> new Status();
-            default -> throw new IllegalArgumentException("'" + line + "' is none of: cut FROM TO, heal FROM TO, "
+            default -> throw new IllegalArgumentException("'" + line + "' is not a known command. Use: cut FROM TO, heal FROM TO, "
                     + "heal all, silence NODE, delay FROM TO MS, reload, status");
         };
     }

@@ -85,7 +85,7 @@ final class LinksControl implements AutoCloseable {
                 Thread.sleep(BETWEEN_LOOKS);
                 String found = closed || Files.exists(socket) ? "" : renew();
                 if (!found.isEmpty() && !found.equals(said)) {
-                    System.out.println("somebody removed the control socket: " + found);
+                    System.out.println("the control socket was removed: " + found);
                 }
                 said = found;
             }
@@ -102,12 +102,12 @@ final class LinksControl implements AutoCloseable {
             publish();
             unreachable.close();
             Thread.ofVirtual().name("links-control").start(this::accept);
-            return "there is another one, " + socket;
+            return "created a new one, " + socket;
         } catch (IOException failed) {
             if (server != unreachable) {
                 withdraw(unreachable);
             }
-            return "there is no other one yet: " + failed.getMessage();
+            return "cannot create a new one yet: " + failed.getMessage();
         }
     }
 
@@ -118,7 +118,7 @@ final class LinksControl implements AutoCloseable {
             Files.deleteIfExists(socket);
             Files.deleteIfExists(socket.getParent());
         } catch (IOException left) {
-            System.err.println("a socket that nobody uses is left: " + left.getMessage());
+            System.err.println("cannot remove an unused socket: " + left.getMessage());
         }
         server = before;
     }

@@ -69,7 +69,7 @@ public final class RequestServer implements AutoCloseable {
             } catch (ClosedByInterruptException closed) {
                 return;
             } catch (IOException failed) {
-                LOG.warn("no requests are taken at {}: {}", address, failed.getMessage());
+                LOG.warn("cannot accept requests at {}: {}", address, failed.getMessage());
                 LockSupport.parkNanos(AFTER_FAILURE.toNanos());
             }
         }

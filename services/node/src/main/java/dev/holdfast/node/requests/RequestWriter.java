@@ -26,7 +26,7 @@ final class RequestWriter {
 
     private static final List<Topic> TOPICS =
             List.of(TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.CLUSTER_SETTINGS);
-    private static final Outcome NO_REQUEST = new Outcome.Refused("this is no command, specification or setting that the node can read");
+    private static final Outcome NO_REQUEST = new Outcome.Refused("the node cannot read this as a command, specification or setting");
 
     private final RecordDecoder decoder;
     private final RecordEncoder encoder;
@@ -64,7 +64,7 @@ final class RequestWriter {
             return new Outcome.Unknown(String.valueOf(failed.getMessage()));
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            return new Outcome.Unknown("the node stops");
+            return new Outcome.Unknown("the node is stopping");
         }
     }
 }

@@ -80,7 +80,7 @@ final class Retention {
         Shortage.cut(LogDisk.ask(admin).values(), kept, now).ifPresent(cut -> {
             kept.put(cut.getKey(), cut.getValue());
             cutAt = System.nanoTime();
-            LOG.warn("a disk is nearly full: the oldest records of {} are deleted before their time, up to offset {}",
+            LOG.warn("a disk is nearly full: deleting the oldest records of {} early, up to offset {}",
                     cut.getKey(), cut.getValue().deleted());
         });
     }

@@ -48,9 +48,9 @@ public final class RetentionService implements NodeService {
                     look = look == null ? open.get() : look;
                     look.once();
                 } catch (ExecutionException | RuntimeException notNow) {
-                    LOG.info("old records stay for now: {}", notNow.toString());
+                    LOG.info("cannot delete old records at present: {}", notNow.toString());
                 } catch (Error broken) {
-                    LOG.error("old records stay for now", broken);
+                    LOG.error("cannot delete old records at present", broken);
                 }
                 Thread.sleep(betweenLooks);
             }

@@ -76,7 +76,7 @@ public final class AccessKeeper implements NodeService {
                 follow(new AccessTopic(consumer));
             } catch (IOException | RuntimeException failed) {
                 if (!follower.isInterrupted() && !said.equals(failed.getClass().getName())) {
-                    LOG.warn("the access list cannot be followed for now: {}", failed.toString());
+                    LOG.warn("cannot read updates of the access list at present: {}", failed.toString());
                     said = failed.getClass().getName();
                 }
                 LockSupport.parkNanos(BETWEEN_LOOKS.multipliedBy(3).toNanos());

@@ -75,7 +75,7 @@ final class ClusterHealthEndpoint {
         boolean hasRead = watch.lag().isPresent() && watch.lag().getAsLong() <= DecisionWatch.CAUGHT_UP;
         Optional<ClusterView> cluster = watch.cluster().filter(view -> hasRead && view.settings() != null);
         if (cluster.isEmpty()) {
-            return unavailable("NOT WELL: this node has not read yet how the cluster is.\n");
+            return unavailable("NOT WELL: this node has not read the cluster's state yet.\n");
         }
         ClusterState state = cluster.get().with(new Progress(-1, 0), watch.nodes(), watch.guests());
         List<CopyStatus> copies = services.has(ServiceName.REPLICATION) ? volumes.get().copies() : List.of();

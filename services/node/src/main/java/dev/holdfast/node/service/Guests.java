@@ -97,7 +97,7 @@ final class Guests implements Follower.Service {
                     .filter(view -> view.incarnation().equals(incarnation))
                     .collect(Collectors.toMap(GuestView::guest, GuestView::epoch));
             case Answer.Refused<List<GuestView>> refused ->
-                throw new IOException("the guard does not say what runs: " + refused.detail());
+                throw new IOException("cannot get the running guests from the guard: " + refused.detail());
         };
     }
 

@@ -32,7 +32,7 @@ final class HealthEndpoint {
         String who = config.node() + agent.incarnation().map(incarnation -> "/" + incarnation).orElse("");
         Optional<String> whyNot = agent.refusal().or(ids::whyWaiting);
         if (whyNot.isPresent()) {
-            return unavailable(who + " does not begin: " + whyNot.get());
+            return unavailable(who + " cannot start yet: " + whyNot.get());
         }
         // Whether guests come to it in spite of its pool is the cluster's decision, not this node's.
         String storage = pool.newest() == null ? "" : "; " + PoolWatch.sentence(pool.newest());

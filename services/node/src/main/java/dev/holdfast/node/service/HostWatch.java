@@ -60,7 +60,7 @@ final class HostWatch implements AutoCloseable {
             }
             newest = found;
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("what this node has for virtual machines is not known: {}", failed.toString());
+            LOG.warn("cannot check this node's support for virtual machines: {}", failed.toString());
         }
     }
 

@@ -50,7 +50,7 @@ final class KnownNodes {
         } catch (IOException | UncheckedIOException | InvalidConfig cannot) {
             failed = true;
             if (isNews) {
-                LOG.warn("nodes that were added or moved by settings v{} may not be reached: {}", version, cannot.getMessage());
+                LOG.warn("nodes that were added or moved by settings v{} may be unreachable: {}", version, cannot.getMessage());
             }
         }
         return config;

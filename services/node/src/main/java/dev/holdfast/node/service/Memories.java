@@ -35,7 +35,7 @@ final class Memories {
     MemoryMoves moves(Incarnation incarnation) {
         RoutedMemory way = way(incarnation);
         return new MemoryMoves(folder, (node, label, bytes) -> routes.bandwidth().isLimited()
-                ? Optional.of("this node sends at a limited speed")
+                ? Optional.of("this node has a bandwidth limit")
                 : way.refusal(node, label, bytes));
     }
 

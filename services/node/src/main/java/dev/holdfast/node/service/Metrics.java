@@ -118,13 +118,13 @@ final class Metrics implements AutoCloseable {
 
     private void own() {
         Duration lease = sources.leaseMargin();
-        one("holdfast_lease_margin_seconds", "What is left of the lease of this node; 0 if it holds none.", seconds(lease));
+        one("holdfast_lease_margin_seconds", "Time left on this node's lease; 0 if it holds none.", seconds(lease));
         one("holdfast_guard_margin_seconds",
-                "What is left until the guard kills all guests unless it is fed; 0 if it is not armed.",
+                "Time left until the guard kills all guests unless it is fed; 0 if it is not armed.",
                 seconds(sources.guardMargin()));
         boolean majority = sources.cluster().map(view -> !view.suspended()).orElse(false);
         // What was read last says nothing of a log that does not answer any more: the lease does.
-        one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's beats.",
+        one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's heartbeats.",
                 flag(majority && lease.isPositive()));
         one("holdfast_frozen", "1 if the log is in doubt and nothing is started.",
                 flag(sources.cluster().map(view -> view.frozen() != null).orElse(false)));
@@ -133,7 +133,7 @@ final class Metrics implements AutoCloseable {
     private void task() {
         // Also a node that is no voter says that it is not there.
         if (sources.beats() || sources.decides()) {
-            one("holdfast_decision_maker", "1 if the decision maker's task is at work on this node.", flag(sources.decides()));
+            one("holdfast_decision_maker", "1 if the decision maker's task runs on this node.", flag(sources.decides()));
         }
         gauge("holdfast_log_lag_records", "Records of the log that this node has not read yet.", sources.lag().isPresent()
                 ? Map.of(Tags.of("node", node), sources.lag().getAsLong()) : Map.of());
@@ -211,7 +211,7 @@ final class Metrics implements AutoCloseable {
         copies.forEach(copy -> copy.age().ifPresent(
                 age -> best.merge(Tags.of("guest", copy.guest(), "node", node), seconds(age), Math::min)));
         gauge("holdfast_replication_rpo_seconds",
-                "What a loss of this node now would cost: the age of the newest copy elsewhere.", best);
+                "Data loss window if this node failed now: the age of the newest replica.", best);
     }
 
     private void perTarget(
@@ -229,10 +229,10 @@ final class Metrics implements AutoCloseable {
     private void pool(Instant now) {
         PoolHealth pool = sources.pool();
         Tags tags = pool == null ? Tags.empty() : Tags.of("node", node, "pool", pool.pool());
-        ofPool(pool, tags, "size_bytes", "What the node's pool can hold.", PoolHealth::sizeBytes);
-        ofPool(pool, tags, "used_bytes", "How much of that is taken.", PoolHealth::usedBytes);
+        ofPool(pool, tags, "size_bytes", "Size of the node's pool.", PoolHealth::sizeBytes);
+        ofPool(pool, tags, "used_bytes", "Used space in the node's pool.", PoolHealth::usedBytes);
         ofPool(pool, tags, "errors", "Errors of devices and data since they were cleared.", PoolHealth::errors);
-        ofPool(pool, tags, "scrub_age_seconds", "Since the last complete scrub, on this machine's wall clock.",
+        ofPool(pool, tags, "scrub_age_seconds", "Time since the last complete scrub, on this machine's wall clock.",
                 found -> found.scrubbedAt() == null ? null : seconds(Duration.between(found.scrubbedAt(), now)));
         Map<Tags, Integer> states = new HashMap<>();
         if (pool != null) {
@@ -245,9 +245,9 @@ final class Metrics implements AutoCloseable {
     private void logDisk() {
         Optional<LogDiskWatch.Room> disk = sources.logDisk();
         Tags tags = Tags.of("node", node);
-        gauge("holdfast_log_disk_size_bytes", "What the disk of the log can hold.",
+        gauge("holdfast_log_disk_size_bytes", "Size of the log's disk.",
                 disk.map(room -> Map.of(tags, room.size())).orElse(Map.of()));
-        gauge("holdfast_log_disk_free_bytes", "How much of that is free.",
+        gauge("holdfast_log_disk_free_bytes", "Free space on the log's disk.",
                 disk.map(room -> Map.of(tags, room.free())).orElse(Map.of()));
     }
 

@@ -94,7 +94,7 @@ final class PoolWatch implements AutoCloseable {
         try {
             found = look.get();
         } catch (RuntimeException failed) {
-            found = unreadable("the look at it failed: " + failed);
+            found = unreadable("the check failed: " + failed);
         }
         if (!Thread.currentThread().isInterrupted()) {
             newest = new Found(found, nanos.getAsLong());

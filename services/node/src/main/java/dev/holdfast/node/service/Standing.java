@@ -23,7 +23,7 @@ record Standing(
     /** Why only a restart can help; empty while it is live. */
     Optional<String> whyNotLive() {
         if (agentBroken) {
-            return Optional.of("its agent has ended by itself: no incarnation begins any more");
+            return Optional.of("its agent stopped unexpectedly: restart the node");
         }
         return readerStuck
                 ? Optional.of("it has not read the log for " + DecisionWatch.STUCK.toSeconds() + " s")
@@ -33,7 +33,7 @@ record Standing(
     /** Why no guest can be started here now, or this node does not know what was decided; empty if it is ready. */
     Optional<String> whyNotReady() {
         if (refusal.isPresent()) {
-            return Optional.of("it does not begin: " + refusal.get());
+            return Optional.of("it cannot start yet: " + refusal.get());
         }
         if (whyNotLive().isPresent()) {
             return whyNotLive();
@@ -45,7 +45,7 @@ record Standing(
             return Optional.of("its " + idle.get() + " waits for an incarnation");
         }
         if (lag.isEmpty()) {
-            return Optional.of("it is not known how far it has read the log");
+            return Optional.of("its position in the log is unknown");
         }
         return lag.getAsLong() > DecisionWatch.CAUGHT_UP
                 ? Optional.of("it is " + lag.getAsLong() + " records behind the log")

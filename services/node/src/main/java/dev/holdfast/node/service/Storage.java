@@ -95,8 +95,8 @@ final class Storage implements GuestVolumes {
     public Optional<Problem> create(String guest) throws IOException {
         StagedVolume staged = staged(guest);
         if (staged.stage() == StagedVolume.Stage.PARTIAL) {
-            return Optional.of(new Problem("its data is being imported here, or that was cut: 'guest import' goes on with it, "
-                    + "and with --anew begins again", false));
+            return Optional.of(new Problem("an import of its data is running here or was interrupted: 'guest import' resumes it, "
+                    + "or starts over with --anew", false));
         }
         driver.create(guest);
         if (StagedVolume.isEmpty(live(guest))) {

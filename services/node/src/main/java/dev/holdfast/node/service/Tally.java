@@ -23,7 +23,7 @@ final class Tally {
         SUSPICION("holdfast_suspect_total", "How often the node was suspected, as read since this process began."),
         LAPSE(
                 "holdfast_lapse_total",
-                "How often the node's lease ended otherwise than in order, as read since this process began.");
+                "How often the node's lease ended without a clean stop, as read since this process began.");
 
         private final String metric;
         private final String help;
@@ -48,7 +48,7 @@ final class Tally {
     Tally(MeterRegistry registry, String node) {
         this.registry = registry;
         this.acks = Timer.builder("holdfast_heartbeat_ack_seconds")
-                .description("From the sending of a beat to its acknowledgement, on the lease clock.")
+                .description("Time from sending a heartbeat to its acknowledgement, on the lease clock.")
                 .tag("node", node)
                 .serviceLevelObjectives(ACKS)
                 .register(registry);
@@ -92,7 +92,7 @@ final class Tally {
 
     private Timer failovers(String guest) {
         return Timer.builder("holdfast_failover_duration_seconds")
-                .description("Log time for which a guest was away whose node was fenced, until it answered elsewhere.")
+                .description("Outage of a guest whose node was fenced, in log time, until it answered on another node.")
                 .tag("guest", guest)
                 .serviceLevelObjectives(FAILOVERS)
                 .register(registry);

@@ -17,7 +17,7 @@ final class FileSystemSync {
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + path + " was brought to the disk", ending);
+            throw new IOException("interrupted while " + path + " was synced to disk", ending);
         }
     }
 }

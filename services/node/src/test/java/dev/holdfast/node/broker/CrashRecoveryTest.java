@@ -19,7 +19,7 @@ class CrashRecoveryTest {
 
     @Test
     void aNewDiskMayLackRecords() {
-        assertThat(CrashRecovery.doubt(LAST, Uuid.randomUuid(), 5000, 5300)).get().asString().contains("another one");
+        assertThat(CrashRecovery.doubt(LAST, Uuid.randomUuid(), 5000, 5300)).get().asString().contains("not the one it last registered with");
     }
 
     @Test

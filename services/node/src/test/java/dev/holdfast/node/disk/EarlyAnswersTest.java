@@ -42,7 +42,7 @@ class EarlyAnswersTest {
             assertThat(get(client, answers, "/live").statusCode()).isEqualTo(200);
             HttpResponse<String> health = get(client, answers, "/health");
             assertThat(health.statusCode()).isEqualTo(503);
-            assertThat(health.body()).contains("a does not begin: no other node answers");
+            assertThat(health.body()).contains("a cannot start yet: no other node answers");
         } finally {
             answers.close();
         }

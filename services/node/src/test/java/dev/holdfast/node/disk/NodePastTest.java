@@ -22,7 +22,8 @@ class NodePastTest {
         assertThat(PAST.against(known(MONDAY, 3_100, null), false)).isInstanceOf(Verdict.Sound.class);
         assertThat(PAST.against(NodeState.absent("a"), false)).isInstanceOf(Verdict.Sound.class);
         assertThat(PAST.against(known(MONDAY, 7_000, null), false)).isEqualTo(new Verdict.DiskWentBack(
-                "the log knows beat 7000 of incarnation 4.1 of this node, and its disk only beat 3000 of incarnation 4.1"));
+                "the log knows heartbeat 7000 of incarnation 4.1 of this node, but its disk has only heartbeat 3000 "
+                        + "of incarnation 4.1"));
         assertThat(PAST.against(known(new Incarnation(5, 1), 1, null), false)).isInstanceOf(Verdict.DiskWentBack.class);
     }
 

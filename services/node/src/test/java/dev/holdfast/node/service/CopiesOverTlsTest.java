@@ -51,7 +51,7 @@ class CopiesOverTlsTest {
     private static final Incarnation FIRST = new Incarnation(1, 1);
     private static final long ISSUED = 7;
     /** What this target says to a question that it has admitted. */
-    private static final String ADMITTED = "this node takes no memories";
+    private static final String ADMITTED = "this node does not accept saved memory";
 
     private final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
     private TestSecrets secrets;
@@ -80,8 +80,8 @@ class CopiesOverTlsTest {
         NodeSecrets a = secrets.machine("a");
         assertThat(ask(from(a), "a", ISSUED)).isEqualTo(ADMITTED);
         assertThat(ask(from(a), "c", ISSUED)).isEqualTo("node a may not send in the name of another node");
-        assertThat(ask(route(a.of(ServiceName.HEARTBEAT), "b"), "a", ISSUED)).startsWith("copies are taken only over TLS");
-        assertThat(ask(plain, "a", ISSUED)).startsWith("copies are taken only over TLS");
+        assertThat(ask(route(a.of(ServiceName.HEARTBEAT), "b"), "a", ISSUED)).startsWith("replicas are accepted only over TLS");
+        assertThat(ask(plain, "a", ISSUED)).startsWith("replicas are accepted only over TLS");
     }
 
     @Test
@@ -122,7 +122,7 @@ class CopiesOverTlsTest {
         Holder forged = new Holder(subject, Holder.issuer(TestSecrets.CONFIG, "d", secrets.keyOf("d")).names(), false);
         Files.writeString(d.identity(ServiceName.REPLICATION), issuer.issue(forged, Authority.VALID) + issuer.certificatePem());
         ask(from(d), "a", ISSUED);
-        assertThat(refusals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("is none that node d may make");
+        assertThat(refusals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("is not one that node d may issue");
     }
 
     private Route from(NodeSecrets node) {

@@ -40,7 +40,7 @@ class StandingTest {
         Standing refused = new Standing(Optional.of("its machine was replaced"), false, ALL_WORK, CLOSE, false, false);
 
         assertThat(refused.whyNotLive()).isEmpty();
-        assertThat(refused.whyNotReady()).hasValue("it does not begin: its machine was replaced");
+        assertThat(refused.whyNotReady()).hasValue("it cannot start yet: its machine was replaced");
     }
 
     @Test

@@ -110,7 +110,7 @@ class StorageTest {
     private void importedDataIsTakenOver(Storage storage, StagedVolume staged) throws IOException {
         Files.writeString(staged.open().resolve("row"), "kept");
 
-        assertThat(storage.create(GUEST)).as("half of it").map(Problem::reason).get().asString().contains("being imported");
+        assertThat(storage.create(GUEST)).as("half of it").map(Problem::reason).get().asString().contains("an import of its data is running");
 
         staged.complete();
         assertThat(storage.create(GUEST)).as("first start").isEmpty();

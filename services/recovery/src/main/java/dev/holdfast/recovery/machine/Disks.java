@@ -67,7 +67,7 @@ final class Disks {
             return;
         }
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !file.toRealPath().startsWith(volume.toRealPath())) {
-            throw new IOException("disks: " + file + " is no file in the guest's data folder: copy the disk into it");
+            throw new IOException("disks: " + file + " is not a file in the guest's data folder: copy the disk into it");
         }
         String format = foreignFormat(file);
         if (format != null) {
@@ -75,7 +75,7 @@ final class Disks {
                     .formatted(file, format));
         }
         if (isLocked(file)) {
-            throw new IOException("disks: another QEMU has " + file + " open: end it first ('fuser " + file + "' names it)");
+            throw new IOException("disks: another QEMU has " + file + " open: stop it first ('fuser " + file + "' shows it)");
         }
     }
 

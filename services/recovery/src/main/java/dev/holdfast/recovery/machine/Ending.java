@@ -28,7 +28,9 @@ final class Ending {
             case "guest-panic" -> "its operating system crashed (kernel panic)" + process;
             case "host-signal" -> "QEMU was ended by a signal from outside" + process;
             case "host-qmp-quit" -> "QEMU was ended over QMP" + process;
-            case "" -> exit != null && exit.signal() > 0 ? "it was killed (" + exit + ")" : "QEMU ended without a word; its output is in the guest's log" + process;
+            case "" -> exit != null && exit.signal() > 0
+                    ? "it was killed (" + exit + ")"
+                    : "QEMU exited and gave no reason; its output is in the guest's log" + process;
             default -> "QEMU ended: " + shutdown + process;
         };
     }

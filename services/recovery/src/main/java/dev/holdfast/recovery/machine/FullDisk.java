@@ -13,7 +13,7 @@ final class FullDisk {
 
     private static final Logger LOG = LoggerFactory.getLogger(FullDisk.class);
 
-    private static final String REASON = "the disk of its node is full, and it stands still until there is room";
+    private static final String REASON = "the disk of its node is full, so it is paused until there is free space";
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(2);
 
     private final String guest;

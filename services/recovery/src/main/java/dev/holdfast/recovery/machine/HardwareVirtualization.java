@@ -64,7 +64,7 @@ public final class HardwareVirtualization {
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while /dev/kvm was tried", ending);
+            throw new IOException("interrupted while checking /dev/kvm", ending);
         } finally {
             opening.destroyForcibly();
         }

@@ -48,8 +48,8 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         Account account = account(spec);
         Prerequisites.check(machine, account == null || NativeCalls.effectiveUser() != 0 ? List.of() : account.options());
         if (!sockets.fit()) {
-            throw new IOException("the node's folder has too long a path for sockets (107 bytes at most): "
-                    + sockets.serial() + "; keep the node in a shorter one");
+            throw new IOException("the path of the node's folder is too long for sockets (107 bytes at most): "
+                    + sockets.serial() + "; move the node to a shorter path");
         }
         Disks disks = new Disks(live);
         disks.prepare(machine);

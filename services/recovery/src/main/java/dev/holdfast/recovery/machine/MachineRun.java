@@ -81,7 +81,7 @@ public final class MachineRun implements StartedProgram {
         this.sockets = sockets;
         this.memory = memory;
         this.awaitsMemory = memory != null;
-        this.disk = new FullDisk(guest, () -> tell("the order to go on", Monitor::goOn));
+        this.disk = new FullDisk(guest, () -> tell("the command to resume", Monitor::goOn));
         this.follower = Thread.ofPlatform().name("machine-" + guest).daemon().start(() -> follow(sockets));
     }
 
@@ -144,13 +144,13 @@ public final class MachineRun implements StartedProgram {
     private void found(String status) {
         if (status.equals("inmigrate") && awaitsMemory) {
             // Not before: it is heard from here on when the machine runs.
-            tell("the wish to hear of its memory", Monitor::tellOfMemory);
+            tell("the request for memory transfer events", Monitor::tellOfMemory);
             Thread.ofPlatform().name("memory-" + guest).daemon().start(this::feed);
         } else if (status.equals("inmigrate")) {
-            LOG.warn("{} waits for a memory that nobody has any more, and is ended", guest);
+            LOG.warn("{} is stopped: the saved memory it waits for no longer exists", guest);
             pullPlug();
         } else if (status.equals("postmigrate")) {
-            tell("the order to go on", Monitor::goOn);
+            tell("the command to resume", Monitor::goOn);
         } else if (status.equals("io-error")) {
             disk.held();
         }
@@ -160,7 +160,7 @@ public final class MachineRun implements StartedProgram {
         try {
             new GuestAgent(sockets).wake(InstantSource.system(), AGENT_ANSWERS);
         } catch (IOException failed) {
-            LOG.warn("{} goes on with its memory, and its clock may be late: {}", guest, failed.getMessage());
+            LOG.warn("{} resumed from its saved memory, but its clock may be behind: {}", guest, failed.getMessage());
         }
     }
 
@@ -180,10 +180,10 @@ public final class MachineRun implements StartedProgram {
         saving = new CompletableFuture<>();
         disk.leaves(true);
         try (MemoryPipe pipe = new MemoryPipe(sockets.memory(), memory)) {
-            tell("the order to save its memory", qemu -> qemu.saveMemory(sockets.memory(), SAVED_PER_SECOND));
+            tell("the command to save its memory", qemu -> qemu.saveMemory(sockets.memory(), SAVED_PER_SECOND));
             String outcome = outcome(within);
             if (outcome.isEmpty()) {
-                tell("the order to stop saving its memory", Monitor::cancelSaving);
+                tell("the command to stop saving its memory", Monitor::cancelSaving);
                 outcome = outcome(SAVING_ENDS);
             }
             if (!outcome.equals(SAVED)) {
@@ -193,7 +193,7 @@ public final class MachineRun implements StartedProgram {
             pipe.awaitEnd(SAVING_ENDS);
         } catch (IOException failed) {
             LOG.info("{} is shut down, as its memory is not saved: {}", guest, failed.getMessage());
-            tell("the order to go on", qemu -> {
+            tell("the command to resume", qemu -> {
                 qemu.cancelSaving();
                 qemu.goOn();
             });
@@ -235,7 +235,7 @@ public final class MachineRun implements StartedProgram {
             }
             Duration took = since(begun);
             if (ended.getCount() == 0) {
-                asked = "it shut down in order within " + DurationText.of(took);
+                asked = "it shut down cleanly within " + DurationText.of(took);
             } else {
                 asked = "it did not shut down within " + DurationText.of(grace) + " of the power button, and its power was cut";
                 LOG.warn("{}: {}", guest, asked);
@@ -276,7 +276,7 @@ public final class MachineRun implements StartedProgram {
             try {
                 command.to(qemu);
             } catch (IOException gone) {
-                LOG.info("{}: {} reaches nobody any more: {}", guest, what, gone.getMessage());
+                LOG.info("{}: {} did not reach QEMU: {}", guest, what, gone.getMessage());
             }
         }
     }

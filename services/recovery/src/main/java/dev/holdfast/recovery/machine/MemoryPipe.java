@@ -61,7 +61,7 @@ final class MemoryPipe implements AutoCloseable {
         } catch (ExecutionException failed) {
             throw new IOException(failed.getCause().getMessage(), failed.getCause());
         } catch (TimeoutException late) {
-            throw new IOException("QEMU does not end what it sends", late);
+            throw new IOException("QEMU did not finish sending in time", late);
         }
     }
 

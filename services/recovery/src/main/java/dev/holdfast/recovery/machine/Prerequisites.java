@@ -28,7 +28,7 @@ final class Prerequisites {
         }
         for (MachineNetwork card : machine.network()) {
             if (card.bridge() != null && !Files.isDirectory(Path.of("/sys/class/net", card.bridge(), "bridge"))) {
-                throw new IOException("bridge: this node has no bridge '%s': make it ('ip link add %<s type bridge', and for good in "
+                throw new IOException("bridge: this node has no bridge '%s': create it ('ip link add %<s type bridge', and permanently in "
                         .formatted(card.bridge()) + "your network's configuration), or leave this node out with 'nodes'");
             }
             if (card.bridge() != null && !runAs.isEmpty() && !isForEverybody(Path.of("/dev/net/tun"))) {

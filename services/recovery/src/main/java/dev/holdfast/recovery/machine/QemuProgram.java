@@ -61,7 +61,7 @@ public final class QemuProgram {
             if (newest.find()) {
                 return newest.group(1);
             }
-            throw new IOException("type: 'qemu-system-x86_64 -machine help' names no newest q35: give one, for example pc-q35-7.2");
+            throw new IOException("type: 'qemu-system-x86_64 -machine help' shows no default q35 version: set one, for example pc-q35-7.2");
         }
         if (Pattern.compile("(?m)^" + Pattern.quote(wanted) + " ").matcher(known).find()) {
             return wanted;

@@ -23,7 +23,7 @@ record AddressFields(String address, GuestNetwork network) {
         int slash = text == null ? -1 : text.indexOf('/');
         if (slash < 0) {
             if (name != null) {
-                guest.refuse("interface", name, "needs an address with the length of its network" + EXAMPLE);
+                guest.refuse("interface", name, "needs an address with a prefix length" + EXAMPLE);
             }
             return new AddressFields(text, null);
         }

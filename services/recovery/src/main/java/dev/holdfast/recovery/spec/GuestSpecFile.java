@@ -57,7 +57,7 @@ public final class GuestSpecFile {
                 bytes = in.readNBytes(MOST_BYTES + 1);
             }
             if (bytes.length > MOST_BYTES) {
-                return refused(name, "is larger than %d bytes: a guest spec never is".formatted(MOST_BYTES));
+                return refused(name, "is larger than %d bytes, the limit for a guest file".formatted(MOST_BYTES));
             }
             return parse(name, StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), known);
         } catch (NoSuchFileException missing) {

@@ -190,7 +190,7 @@ final class YamlSection {
         fields.forEach((field, node) -> {
             if (!asked.contains(field)) {
                 String meant = NearestName.of(field, asked).map(" Did you mean %s?"::formatted).orElse("");
-                problems.add(full(field), null, "is not a field here.%s There are: %s".formatted(
+                problems.add(full(field), null, "is not a known field.%s Known fields: %s".formatted(
                         meant, String.join(", ", asked)));
             }
         });

@@ -10,6 +10,6 @@ class EndingTest {
     @Test
     void aMachineThatEndsByASignalWithoutAnEventWasKilled() {
         assertThat(new Ending().text(new Exit(0, 9))).isEqualTo("it was killed (signal 9)");
-        assertThat(new Ending().text(new Exit(1, 0))).startsWith("QEMU ended without a word");
+        assertThat(new Ending().text(new Exit(1, 0))).startsWith("QEMU exited and gave no reason");
     }
 }

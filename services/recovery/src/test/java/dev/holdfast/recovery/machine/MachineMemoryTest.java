@@ -116,7 +116,7 @@ class MachineMemoryTest {
         await("a", "echo $((6 * 9))", "54");
 
         assertThat(run.end(SAVED_WITHIN, this::kill).isGiven()).isTrue();
-        assertThat(run.ending(null)).startsWith("it shut down in order within");
+        assertThat(run.ending(null)).startsWith("it shut down cleanly within");
     }
 
     @Test

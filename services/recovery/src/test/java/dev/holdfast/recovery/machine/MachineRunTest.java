@@ -109,14 +109,14 @@ class MachineRunTest {
 
         assertThat(run.end(Duration.ofMinutes(1), this::kill).isGiven()).isTrue();
 
-        assertThat(run.ending(null)).startsWith("it shut down in order within");
+        assertThat(run.ending(null)).startsWith("it shut down cleanly within");
     }
 
     @Test
     void oneThatStillBootsIsStoppedInOrderOnceItHearsItsPowerButton() {
         run.end(BOOTS_WITHIN, this::kill);
 
-        assertThat(run.ending(null)).startsWith("it shut down in order within");
+        assertThat(run.ending(null)).startsWith("it shut down cleanly within");
     }
 
     @Test

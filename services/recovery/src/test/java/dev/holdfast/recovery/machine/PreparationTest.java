@@ -58,7 +58,7 @@ class PreparationTest {
         Files.createSymbolicLink(volume.resolve("system.raw"), Path.of("/etc/hostname"));
 
         assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
-                .hasMessageContaining("is no file in the guest's data folder");
+                .hasMessageContaining("is not a file in the guest's data folder");
     }
 
     @Test
@@ -69,7 +69,7 @@ class PreparationTest {
                 Accelerator.EMULATED);
 
         assertThatThrownBy(() -> Prerequisites.check(bridged, List.of()))
-                .hasMessageContaining("this node has no bridge 'no-such-br': make it");
+                .hasMessageContaining("this node has no bridge 'no-such-br': create it");
         assertThatThrownBy(() -> Prerequisites.memory(4L << 30, 3L << 30))
                 .hasMessage("memory: the machine needs 4GiB and QEMU some 128MiB more, and this node has 3GiB left: "
                         + "stop another guest, or give it less");

@@ -139,7 +139,7 @@ class GuestSpecFileTest {
                         + " with '-'",
                 "guest.yaml:2: command[1] '${volumes}' uses the unknown placeholder ${volumes}; there are ${guest}"
                         + " ${volume} ${address} ${port} ${node} ${epoch} ${java} ${holdfast.lib}",
-                "guest.yaml:3: prot is not a field here. Did you mean port? There are: name, command, environment,"
+                "guest.yaml:3: prot is not a known field. Did you mean port? Known fields: name, command, environment,"
                         + " volume, address, interface, user, group, memory, cpus, machine, port, probe, restart,"
                         + " replication, maxDataLoss, requestedState,"
                         + " nodes, stopGrace, drill",
@@ -148,7 +148,7 @@ class GuestSpecFileTest {
                 "guest.yaml:7: probe.url 'hsqldb:hsql' must begin with 'jdbc:'",
                 "guest.yaml:8: probe.interval '5' must be a whole number and a unit, ms, s, m or h, for example 500ms"
                         + " or 5s",
-                "guest.yaml:9: probe.querry is not a field here. Did you mean query? There are: kind, interval,"
+                "guest.yaml:9: probe.querry is not a known field. Did you mean query? Known fields: kind, interval,"
                         + " timeout, failuresBeforeDown, startWithin, url, user, password, query",
                 "guest.yaml:11: replication.interval '10 ms' must be 1 s to 24 h",
                 "guest.yaml:12: replication.keep '0' must be 1 to 100",
@@ -209,7 +209,7 @@ class GuestSpecFileTest {
         String networkOnly = SMALLEST + "address: 10.77.0.50/24\n";
 
         assertThat(refused(parse(interfaceOnly))).extracting(Problem::toString).containsExactly(
-                "guest.yaml:6: interface 'eth1' needs an address with the length of its network, for example"
+                "guest.yaml:6: interface 'eth1' needs an address with a prefix length, for example"
                         + " address: 10.77.0.50/24 and interface: eth1");
         assertThat(refused(parse(networkOnly))).extracting(Problem::toString).containsExactly(
                 "guest.yaml:5: address '10.77.0.50/24' needs the interface that it is added to, for example"
