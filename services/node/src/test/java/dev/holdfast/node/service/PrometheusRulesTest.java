@@ -33,7 +33,7 @@ class PrometheusRulesTest {
     private static final Path RULES = TOP.resolve("infra/prometheus/holdfast.rules.yml");
     private static final Path RULES_TEST = TOP.resolve("infra/prometheus/holdfast.rules.test.yml");
     private static final Path DASHBOARD = TOP.resolve("infra/grafana/holdfast.json");
-    private static final Path DOCUMENT = TOP.resolve("docs/operations.md");
+    private static final Path DOCUMENT = TOP.resolve("docs/metrics.md");
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
 
     /** A metric, not a recorded view: those have colons. */
