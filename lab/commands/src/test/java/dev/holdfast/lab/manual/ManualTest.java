@@ -1,0 +1,171 @@
+package dev.holdfast.lab.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cli.Holdfast;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+
+/** The README and the pages in docs: their commands parse, their links resolve, and each page can be found. */
+class ManualTest {
+
+    private static final Path ROOT = root();
+    private static final Path README = ROOT.resolve("README.md");
+
+    /** Generated from the commands' help: its code blocks hold synopses, which are no command lines. */
+    private static final String REFERENCE = "commands.md";
+
+    /** People have links to these sections of operations.md. */
+    private static final String HEADINGS_OF_OPERATIONS = """
+            Operating Holdfast
+            What runs on a node
+            Each service by itself
+            Machines
+            Who may do what
+            Addresses of guests
+            Accounts and limits of guests
+            Files of a node
+            How long the log is kept
+            A node that comes back with an older disk
+            A disk that hangs or is too slow
+            Volumes on ZFS
+            Replication between machines
+            Profiles
+            Changing the timing of a running cluster
+            Restarting machines one by one
+            Upgrading
+            With a schema registry
+            Clients in other languages
+            Looking a cluster over
+            What you may see
+            The pool of a node
+            Stopping nodes, and leaving guests alone
+            After a power cut
+            When a machine is lost
+            More machines
+            Copies
+            Monitoring
+            After a failover
+            Limits of this release
+            Looking back
+            Drills
+            Under other settings
+            """;
+
+    @Test
+    void everyCommandInACodeBlockParses() throws IOException {
+        CommandLine holdfast = Holdfast.commandLine();
+        List<String> refused = new ArrayList<>();
+        int tried = 0;
+        for (Page page : pages()) {
+            for (String line : page.name().equals(REFERENCE) ? List.<String>of() : page.code()) {
+                Optional<List<String>> arguments = ShellLine.holdfastArguments(line);
+                if (arguments.isPresent()) {
+                    tried++;
+                    refusal(holdfast, arguments.get())
+                            .ifPresent(why -> refused.add(page.name() + ": " + line + ": " + why));
+                }
+            }
+        }
+
+        assertThat(refused).isEmpty();
+        assertThat(tried).isGreaterThan(100);
+    }
+
+    @Test
+    void aCommandWithAnUnknownOptionIsNoticed() {
+        List<String> arguments = ShellLine.holdfastArguments("a# holdfast guest stop db --why 'a # b' --nope # stops")
+                .orElseThrow();
+
+        assertThat(arguments).containsExactly("guest", "stop", "db", "--why", "a # b", "--nope");
+        assertThat(refusal(Holdfast.commandLine(), arguments).orElseThrow()).contains("--nope");
+    }
+
+    @Test
+    void everyRelativeLinkResolves() throws IOException {
+        assertThat(pages().stream().flatMap(ManualTest::brokenLinks)).isEmpty();
+    }
+
+    @Test
+    void aMissingFileAndAMissingAnchorAreNoticed() {
+        Page page = Page.of(README, "[a](docs/none.md) [b](docs/timing.md#none) [c](docs/timing.md#profiles)");
+
+        assertThat(brokenLinks(page)).containsExactly("README.md: docs/none.md", "README.md: docs/timing.md#none");
+    }
+
+    @Test
+    void everyPageIsInTheTableOfTheReadme() throws IOException {
+        Pattern row = Pattern.compile("^\\|.*?]\\(docs/([\\w-]+\\.md)\\)", Pattern.MULTILINE);
+
+        assertThat(Page.read(README).found(row)).containsAll(docs().stream().map(Page::name).toList());
+    }
+
+    @Test
+    void theOperationsPageKeepsItsHeadings() {
+        assertThat(Page.read(ROOT.resolve("docs/operations.md")).headings())
+                .containsAll(HEADINGS_OF_OPERATIONS.lines().toList());
+    }
+
+    @Test
+    void everyTestThatAPageNamesExists() throws IOException {
+        Pattern test = Pattern.compile("`([A-Z]\\w*[a-z](?:Test|IT))`");
+        List<String> sources = new ArrayList<>();
+        for (String folder : List.of("schemas", "services", "lab", "e2e-tests", "infra")) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+                files.map(file -> file.getFileName().toString()).forEach(sources::add);
+            }
+        }
+        List<String> named = pages().stream().flatMap(page -> page.found(test).stream()).toList();
+
+        assertThat(named).isNotEmpty().allMatch(name -> sources.contains(name + ".java"));
+    }
+
+    /** Only parses: no command runs. */
+    private static Optional<String> refusal(CommandLine holdfast, List<String> arguments) {
+        try {
+            holdfast.parseArgs(arguments.toArray(String[]::new));
+            return Optional.empty();
+        } catch (ParameterException wrong) {
+            return Optional.of(wrong.getMessage());
+        }
+    }
+
+    private static Stream<String> brokenLinks(Page page) {
+        return page.relativeLinks().stream()
+                .filter(link -> !resolves(page, link))
+                .map(link -> page.name() + ": " + link);
+    }
+
+    private static boolean resolves(Page page, String link) {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? page.file() : page.file().resolveSibling(parts[0]);
+        return Files.exists(target) && (parts.length == 1 || Page.read(target).anchors().contains(parts[1]));
+    }
+
+    private static List<Page> pages() throws IOException {
+        return Stream.concat(Stream.of(Page.read(README)), docs().stream()).toList();
+    }
+
+    private static List<Page> docs() throws IOException {
+        try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
+            return files.filter(file -> file.toString().endsWith(".md")).sorted().map(Page::read).toList();
+        }
+    }
+
+    private static Path root() {
+        Path folder = Path.of("").toAbsolutePath();
+        while (!Files.exists(folder.resolve("docs/operations.md"))) {
+            folder = folder.getParent();
+        }
+        return folder;
+    }
+}
