@@ -148,7 +148,7 @@ final class OpenOutage {
         return promoted == null ? null : ((PromotionCompleted) promoted.decision().event()).snapshot();
     }
 
-    private boolean isFrom(String node) {
+    boolean isFrom(String node) {
         return from != null && from.node().equals(node);
     }
 

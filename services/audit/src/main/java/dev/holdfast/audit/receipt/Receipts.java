@@ -25,12 +25,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the receipts of all outages in a past. For one run. */
 public final class Receipts {
 
     /** A drill that was announced longer ago is not what took the node's power: nobody waits so long. */
-    private static final Duration DRILL_WITHIN = Duration.ofMinutes(10);
+    static final Duration DRILL_WITHIN = Duration.ofMinutes(10);
 
     /** A replica that is promoted is one of the newest; when older ones were taken need not be known. */
     private static final int SNAPSHOTS_KEPT = 10_000;
@@ -49,6 +50,8 @@ public final class Receipts {
         }
     };
     private final List<Receipt> receipts = new ArrayList<>();
+    /** By the position of their receipts. */
+    private final Map<Integer, AsideWatch> asides = new HashMap<>();
 
     /**
      * All of them, oldest first. An outage that is not over has none.
@@ -104,6 +107,19 @@ public final class Receipts {
         }
     }
 
+    /** Goes on with a decision whose turn is not folded. */
+    void skip(Event event) {
+        if (event instanceof GuestEvent.MoveBegun || event instanceof GuestEvent.MoveEnded) {
+            moves.remove(event.entity());
+        }
+    }
+
+    /** The clock of a runner's node at the last heartbeat of its incarnation; null if none was seen, and for null. */
+    Duration lastBeat(Runner runner) {
+        Reading last = runner == null ? null : lastBeats.get(life(runner));
+        return last == null ? null : last.nodes().get(runner.node()).clock();
+    }
+
     private Reading now(Past.Turn turn) {
         return new Reading(turn.recordedAt(), clocks);
     }
@@ -132,7 +148,7 @@ public final class Receipts {
             receipts.replaceAll(receipt -> receipt.kind() == Receipt.Kind.FAILOVER
                             && receipt.from() != null
                             && life(receipt.from()).equals(life)
-                    ? with(receipt, receipt.kept(), lapsed.at().minus(tick.clock()))
+                    ? with(receipt, receipt.kept(), lapsed.at().minus(tick.clock()), receipt.loss())
                     : receipt);
         }
     }
@@ -177,12 +193,10 @@ public final class Receipts {
 
     private void take(Past.Turn turn, Line line) {
         Event event = line.decision().event();
-        if (event instanceof GuestEvent.VolumeSetAside aside) {
-            setAside(aside, line);
-        }
+        setAside(line);
         for (String guest : List.copyOf(open.keySet())) {
             OpenOutage outage = open.get(guest);
-            if (concerns(event, guest, outage.from())) {
+            if (concerns(event, guest, outage::isFrom)) {
                 outage.take(withLogTime(turn, guest, line), turn.before());
                 if (event instanceof GuestEvent.GuestRecovered recovered) {
                     over(turn, outage, recovered);
@@ -210,17 +224,18 @@ public final class Receipts {
         Snapshot snapshot = outage.snapshot();
         receipts.add(outage.over(
                 turn.after(), runner(guest), snapshot == null ? null : taken.get(snapshot.id()), now(turn)));
+        asides.put(receipts.size() - 1, new AsideWatch(receipts.getLast()));
     }
 
     /** Copies go on during an outage, of which the other guests' are none of its business either. */
-    private static boolean concerns(Event event, String guest, Runner from) {
+    static boolean concerns(Event event, String guest, Predicate<String> ranOn) {
         return switch (event) {
             case GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _, GuestEvent.DropAside _,
                     GuestEvent.AsideDropped _, GuestEvent.SetAside _, GuestEvent.VolumeSetAside _,
                     GuestEvent.ReplicationPaused _, GuestEvent.ReplicationResumed _, NodeEvent.BeatRefused _,
                     NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _ -> false;
             case GuestEvent about -> about.guest().equals(guest);
-            case NodeEvent about -> from != null && about.node().equals(from.node());
+            case NodeEvent about -> ranOn.test(about.node());
             case ClusterEvent.CommandAnswered answer -> answer.target().equals(guest);
             case ClusterEvent.SettingsApplied _, ClusterEvent.ClusterFrozen _, ClusterEvent.ClusterThawed _,
                     ClusterEvent.DecisionsSuspended _, ClusterEvent.DecisionsResumed _,
@@ -228,26 +243,26 @@ public final class Receipts {
         };
     }
 
-    private void setAside(GuestEvent.VolumeSetAside aside, Line line) {
-        for (int i = receipts.size() - 1; i >= 0; i--) {
-            Receipt receipt = receipts.get(i);
-            boolean its = receipt.guest().equals(aside.guest())
-                    && receipt.kept() == null
-                    && receipt.from() != null
-                    && receipt.from().node().equals(aside.node())
-                    && receipt.from().epoch() < aside.epoch();
-            if (its) {
-                receipts.set(i, with(
-                        receipt, new Kept(aside.node(), aside.aside(), aside.divergentBytes(), line), receipt.livedOn()));
-                return;
+    private void setAside(Line line) {
+        asides.forEach((position, watch) -> {
+            if (watch.claims(line.decision().event())) {
+                Receipt receipt = receipts.get(position);
+                receipts.set(position, with(receipt, kept(line), receipt.livedOn(), receipt.loss()));
             }
-        }
+        });
+        asides.values().removeIf(AsideWatch::isOver);
     }
 
-    private static Receipt with(Receipt receipt, Kept kept, Duration livedOn) {
+    /** @param line of a {@code VolumeSetAside} */
+    static Kept kept(Line line) {
+        GuestEvent.VolumeSetAside aside = (GuestEvent.VolumeSetAside) line.decision().event();
+        return new Kept(aside.node(), aside.aside(), aside.divergentBytes(), line);
+    }
+
+    static Receipt with(Receipt receipt, Kept kept, Duration livedOn, Receipt.Loss loss) {
         return new Receipt(
                 receipt.guest(), receipt.kind(), receipt.from(), receipt.to(), receipt.begunAt(), receipt.recovered(),
-                receipt.outage(), receipt.silent(), livedOn, receipt.phases(), receipt.loss(), receipt.proof(),
+                receipt.outage(), receipt.silent(), livedOn, receipt.phases(), loss, receipt.proof(),
                 receipt.settings(), receipt.asked(), receipt.decisions(), receipt.whole(), kept,
                 receipt.sinceAnswer());
     }

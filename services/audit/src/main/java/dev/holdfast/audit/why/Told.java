@@ -10,7 +10,8 @@ import java.time.Instant;
  * @param entry number of its entry in the journal
  * @param at wall clock of whoever wrote the record that was decided on, for people
  * @param profile of the settings then in force; null before there were any
- * @param needed for a fencing, T of rule R6: how long the silence had to be proven; null for anything else
+ * @param needed for a fencing, T of rule R6: how long the silence had to be proven; null for anything else, and
+ *     possibly in a chain
  * @param input what the record that completed it said, in one line
  */
 public record Told(long entry, Instant at, Decision decision, String profile, Duration needed, String input) {}

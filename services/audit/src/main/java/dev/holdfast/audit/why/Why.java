@@ -2,6 +2,7 @@ package dev.holdfast.audit.why;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.core.decide.WhyNot;
+import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
@@ -20,8 +21,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Answers why, over what a journal tells up to a moment. */
@@ -33,9 +36,21 @@ public final class Why {
     /** So much of a node's history stands before what answers. */
     private static final int BEFORE = 6;
 
-    private final List<Told> all = new ArrayList<>();
+    private final List<Decision> all;
     private final LastFailures failures = new LastFailures();
-    private ClusterState state = ClusterState.EMPTY;
+    private final ClusterState state;
+    private final Lookup lookup;
+
+    /** Adds to a decision what only the journal says of it. */
+    interface Lookup {
+
+        /** May leave out {@link Told#needed}. */
+        Told inChain(Decision decision);
+
+        default Told asAnswer(Decision decision) {
+            return inChain(decision);
+        }
+    }
 
     /**
      * Reads the past.
@@ -43,14 +58,32 @@ public final class Why {
      * @param until what was decided later is not known; {@link Instant#MAX} for everything
      */
     public Why(Past past, Instant until) {
+        Map<Long, Told> told = new TreeMap<>();
+        ClusterState reached = fold(past, until, told);
+        this(told.values().stream().map(Told::decision).toList(), reached, decision -> told.get(decision.sequence()));
+    }
+
+    /** @param all the decisions that led to the state, oldest first */
+    Why(List<Decision> all, ClusterState state, Lookup lookup) {
+        this.all = all;
+        this.state = state;
+        this.lookup = lookup;
+        all.forEach(decision -> failures.see(decision.event()));
+    }
+
+    /** Returns the state at that time, and puts the decisions up to it into the map by their numbers. */
+    static ClusterState fold(Past past, Instant until, Map<Long, Told> told) {
+        ClusterState state = ClusterState.EMPTY;
         while (past.hasNext() && !past.peek().recordedAt().isAfter(until)) {
             Past.Turn turn = past.next();
-            for (JournalDecision decided : turn.decisions()) {
-                all.add(told(turn, decided));
-                failures.see(decided.decision().event());
-            }
+            tell(turn, told);
             state = turn.after();
         }
+        return state;
+    }
+
+    static void tell(Past.Turn turn, Map<Long, Told> told) {
+        turn.decisions().forEach(decided -> told.put(decided.decision().sequence(), told(turn, decided)));
     }
 
     private static Told told(Past.Turn turn, JournalDecision decided) {
@@ -74,9 +107,9 @@ public final class Why {
     /** The decision of that number; empty if it is not told of. */
     public Optional<Explanation> decision(long sequence) {
         return all.stream()
-                .filter(told -> told.decision().sequence() == sequence)
+                .filter(decision -> decision.sequence() == sequence)
                 .findFirst()
-                .map(told -> explained("decision " + sequence, told, around(told)));
+                .map(decision -> explained("decision " + sequence, decision, around(decision)));
     }
 
     /** The guest or node of that name, a guest first; empty if there is none. */
@@ -102,26 +135,26 @@ public final class Why {
 
     /** Its last fencing if there was one, since that is what is asked about; else whatever was last decided about it. */
     private Explanation node(String name) {
-        List<Told> about = all.stream().filter(told -> isAboutNode(told, name)).toList();
-        Told answer = about.stream()
-                .filter(told -> told.decision().event() instanceof NodeEvent.NodeFenced)
+        List<Decision> about = all.stream().filter(decision -> isAboutNode(decision, name)).toList();
+        Decision answer = about.stream()
+                .filter(decision -> decision.event() instanceof NodeEvent.NodeFenced)
                 .reduce((one, other) -> other)
                 .orElse(about.isEmpty() ? null : about.getLast());
-        List<Told> chain = new ArrayList<>();
+        List<Decision> chain = new ArrayList<>();
         if (answer != null) {
             int at = about.indexOf(answer);
             chain.addAll(about.subList(Math.max(0, at - BEFORE), at));
-            around(answer).stream().filter(told -> !chain.contains(told)).forEach(chain::add);
+            around(answer).stream().filter(decision -> !chain.contains(decision)).forEach(chain::add);
             about.stream()
-                    .filter(told -> told.entry() > answer.entry() && !chain.contains(told))
+                    .filter(decision -> decision.sequence() > answer.sequence() && !chain.contains(decision))
                     .forEach(chain::add);
         }
-        chain.sort(Comparator.comparing(Told::entry));
-        return new Explanation(name, answer, limited(chain), List.of(), standing(state.node(name)));
+        chain.sort(Comparator.comparing(Decision::sequence));
+        return explanation(name, answer, chain, List.of(), standing(state.node(name)));
     }
 
-    private static boolean isAboutNode(Told told, String name) {
-        return told.decision().event() instanceof NodeEvent event && event.node().equals(name);
+    private static boolean isAboutNode(Decision decision, String name) {
+        return decision.event() instanceof NodeEvent event && event.node().equals(name);
     }
 
     private String standing(NodeState node) {
@@ -134,40 +167,39 @@ public final class Why {
 
     /** From where it was last well, or from its beginning, to where it is now. */
     private Explanation guest(GuestState guest) {
-        List<Told> about = all.stream()
-                .filter(told -> isAboutGuest(told, guest.name()) && !isCopying(told.decision().event()))
+        List<Decision> about = all.stream()
+                .filter(decision -> isAboutGuest(decision, guest.name()) && !isCopying(decision.event()))
                 .toList();
         if (about.isEmpty()) {
             return new Explanation(guest.name(), null, List.of(), WhyNot.refusals(state, guest), standing(guest));
         }
-        Told answer = about.getLast();
-        for (Told told : about) {
-            if (decides(told.decision().event())) {
-                answer = told;
+        Decision answer = about.getLast();
+        for (Decision decision : about) {
+            if (decides(decision.event())) {
+                answer = decision;
             }
         }
         int begin = beginOf(about);
-        List<Told> chain = new ArrayList<>(about.subList(begin, about.size()));
+        List<Decision> chain = new ArrayList<>(about.subList(begin, about.size()));
         fencesBehind(chain).forEach(fence -> {
             if (!chain.contains(fence)) {
                 chain.add(fence);
             }
         });
-        chain.sort(Comparator.comparing(Told::entry));
-        return new Explanation(
-                guest.name(), answer, limited(chain), WhyNot.refusals(state, guest), standing(guest));
+        chain.sort(Comparator.comparing(Decision::sequence));
+        return explanation(guest.name(), answer, chain, WhyNot.refusals(state, guest), standing(guest));
     }
 
     /** The story begins after the guest was last well before its last start. */
-    private static int beginOf(List<Told> about) {
+    private static int beginOf(List<Decision> about) {
         int start = 0;
         for (int i = 0; i < about.size(); i++) {
-            if (about.get(i).decision().event() instanceof GuestEvent.StartGuest) {
+            if (about.get(i).event() instanceof GuestEvent.StartGuest) {
                 start = i;
             }
         }
         for (int i = start - 1; i >= 0; i--) {
-            Event event = about.get(i).decision().event();
+            Event event = about.get(i).event();
             if (event instanceof GuestEvent.GuestAnswering || event instanceof GuestEvent.GuestRecovered) {
                 return i + 1;
             }
@@ -175,20 +207,20 @@ public final class Why {
         return 0;
     }
 
-    private List<Told> fencesBehind(List<Told> chain) {
+    private List<Decision> fencesBehind(List<Decision> chain) {
         Set<Long> inputs = new HashSet<>();
         chain.stream()
-                .filter(told -> told.decision().event() instanceof GuestEvent.RunnerDischarged)
-                .forEach(told -> inputs.add(told.decision().cause().logOffset()));
+                .filter(decision -> decision.event() instanceof GuestEvent.RunnerDischarged)
+                .forEach(decision -> inputs.add(decision.cause().logOffset()));
         return all.stream()
-                .filter(told -> told.decision().event() instanceof NodeEvent.NodeFenced
-                        && inputs.contains(told.decision().cause().logOffset()))
-                .flatMap(fence -> around(fence).stream().filter(told -> told.entry() <= fence.entry()))
+                .filter(decision -> decision.event() instanceof NodeEvent.NodeFenced
+                        && inputs.contains(decision.cause().logOffset()))
+                .flatMap(fence -> around(fence).stream().filter(decision -> decision.sequence() <= fence.sequence()))
                 .toList();
     }
 
-    private static boolean isAboutGuest(Told told, String name) {
-        return told.decision().event() instanceof GuestEvent event && event.guest().equals(name);
+    private static boolean isAboutGuest(Decision decision, String name) {
+        return decision.event() instanceof GuestEvent event && event.guest().equals(name);
     }
 
     private static boolean isCopying(Event event) {
@@ -214,7 +246,7 @@ public final class Why {
                 "runs on " + running.runner().node() + (running.answering() ? " and answers" : " and does not answer");
             case GuestPhase.Stopping stopping -> "is being stopped on " + stopping.runner().node();
             case GuestPhase.Handing handing -> "moves from " + handing.source() + " to " + handing.target();
-            case GuestPhase.Errored errored -> "is in error until a person clears it: "
+            case GuestPhase.Errored errored -> "is in error until an operator clears it: "
                     + GuestFindings.because(errored.reason(), failure);
         };
         if (guest.waiting() != null) {
@@ -226,55 +258,61 @@ public final class Why {
 
     // ---- chains
 
-    private Explanation explained(String subject, Told told, List<Told> chain) {
-        String entity = told.decision().event().entity();
+    private Explanation explained(String subject, Decision decision, List<Decision> chain) {
+        String entity = decision.event().entity();
         GuestState guest = state.guests().get(entity);
-        return new Explanation(
-                subject, told, limited(chain), List.of(),
+        return explanation(
+                subject, decision, chain, List.of(),
                 guest != null ? standing(guest) : state.nodes().containsKey(entity) ? standing(state.node(entity)) : "");
     }
 
+    private Explanation explanation(
+            String subject, Decision answer, List<Decision> chain, List<WhyNot.Refusal> refused, String standing) {
+        Told main = answer == null ? null : lookup.asAnswer(answer);
+        return new Explanation(subject, main, limited(chain).stream().map(lookup::inChain).toList(), refused, standing);
+    }
+
     /** What led to a decision and what it led to, as far as decisions name each other. */
-    private List<Told> around(Told told) {
-        List<Told> chain = new ArrayList<>();
-        if (told.decision().event() instanceof NodeEvent.NodeFenced fenced) {
-            suspicionOf(told, fenced).ifPresent(chain::add);
-            chain.add(told);
+    private List<Decision> around(Decision decision) {
+        List<Decision> chain = new ArrayList<>();
+        if (decision.event() instanceof NodeEvent.NodeFenced fenced) {
+            suspicionOf(decision, fenced).ifPresent(chain::add);
+            chain.add(decision);
             Set<String> guests = new TreeSet<>();
-            for (Told later : all) {
-                Event event = later.decision().event();
-                boolean same = later.decision().cause().input().equals(told.decision().cause().input());
-                if (later.entry() > told.entry() && event instanceof GuestEvent.RunnerDischarged discharged && same) {
+            for (Decision later : all) {
+                Event event = later.event();
+                boolean same = later.cause().input().equals(decision.cause().input());
+                if (later.sequence() > decision.sequence() && event instanceof GuestEvent.RunnerDischarged discharged && same) {
                     guests.add(discharged.guest());
                     chain.add(later);
                 }
             }
-            guests.forEach(guest -> chain.addAll(untilWell(told, guest)));
-        } else if (told.decision().event() instanceof GuestEvent guest) {
-            chain.add(told);
-            chain.addAll(untilWell(told, guest.guest()));
+            guests.forEach(guest -> chain.addAll(untilWell(decision, guest)));
+        } else if (decision.event() instanceof GuestEvent guest) {
+            chain.add(decision);
+            chain.addAll(untilWell(decision, guest.guest()));
         } else {
-            chain.add(told);
+            chain.add(decision);
         }
-        chain.sort(Comparator.comparing(Told::entry));
+        chain.sort(Comparator.comparing(Decision::sequence));
         return chain.stream().distinct().toList();
     }
 
-    private Optional<Told> suspicionOf(Told fence, NodeEvent.NodeFenced fenced) {
+    private Optional<Decision> suspicionOf(Decision fence, NodeEvent.NodeFenced fenced) {
         return all.stream()
-                .filter(told -> told.entry() < fence.entry()
-                        && told.decision().event() instanceof NodeEvent.NodeSuspected suspected
+                .filter(decision -> decision.sequence() < fence.sequence()
+                        && decision.event() instanceof NodeEvent.NodeSuspected suspected
                         && suspected.node().equals(fenced.node())
                         && suspected.incarnation().equals(fenced.incarnation()))
                 .reduce((one, other) -> other);
     }
 
-    private List<Told> untilWell(Told from, String guest) {
-        List<Told> chain = new ArrayList<>();
-        for (Told told : all) {
-            Event event = told.decision().event();
-            if (told.entry() > from.entry() && isAboutGuest(told, guest) && !isCopying(event)) {
-                chain.add(told);
+    private List<Decision> untilWell(Decision from, String guest) {
+        List<Decision> chain = new ArrayList<>();
+        for (Decision decision : all) {
+            Event event = decision.event();
+            if (decision.sequence() > from.sequence() && isAboutGuest(decision, guest) && !isCopying(event)) {
+                chain.add(decision);
                 if (event instanceof GuestEvent.GuestRecovered || event instanceof GuestEvent.GuestErrored) {
                     break;
                 }
@@ -284,11 +322,11 @@ public final class Why {
     }
 
     /** The beginning and the end of what is too long to be read. */
-    private static List<Told> limited(List<Told> chain) {
+    private static List<Decision> limited(List<Decision> chain) {
         if (chain.size() <= LONGEST) {
             return chain;
         }
-        List<Told> kept = new ArrayList<>(chain.subList(0, LONGEST / 2));
+        List<Decision> kept = new ArrayList<>(chain.subList(0, LONGEST / 2));
         kept.addAll(chain.subList(chain.size() - LONGEST / 2, chain.size()));
         return kept;
     }

@@ -1,8 +1,8 @@
 package dev.holdfast.cli.audit;
 
 import dev.holdfast.audit.fold.Past;
+import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
-import dev.holdfast.audit.receipt.Receipts;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
@@ -16,7 +16,6 @@ import dev.holdfast.view.receipt.ReceiptText;
 import dev.holdfast.view.receipt.ReceiptWords;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,14 +55,14 @@ public final class ReceiptCommand extends Verb implements TopCommand {
     @Override
     public Integer call() {
         if (html != null && subject == null) {
-            throw Failure.badInput("--html: name the outage too; 'receipt' alone lists them");
+            throw Failure.badInput("--html needs a guest or a decision number. List the outages with: ./holdfast receipt");
         }
         try (JournalSource source = journal.open(this)) {
-            List<Receipt> all = Receipts.of(source.past());
+            History history = source.history(screen()::progress);
             if (subject == null) {
-                screen().list(listing(source.cluster()), all);
+                screen().list(listing(source.cluster()), history.receipts());
             } else {
-                show(Receipts.find(all, subject).orElseThrow(() -> none(all)), source.cluster());
+                show(history.receipt(subject).orElseThrow(this::none), source.cluster());
             }
             return ExitCode.OK;
         } catch (Past.BrokenJournal broken) {
@@ -71,12 +70,8 @@ public final class ReceiptCommand extends Verb implements TopCommand {
         }
     }
 
-    private Failure none(List<Receipt> all) {
-        return Failure.badInput("no receipt of '" + subject + "': "
-                + (all.isEmpty()
-                        ? "the journal tells of no outage that is over"
-                        : "it is neither a guest that was ever away nor the number of a decision of an outage; 'receipt' "
-                                + "alone lists them"));
+    private Failure none() {
+        return Failure.badInput("no finished outage found for '" + subject + "'. List them with: ./holdfast receipt");
     }
 
     private void show(Receipt receipt, String cluster) {

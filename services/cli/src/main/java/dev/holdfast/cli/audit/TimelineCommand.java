@@ -1,6 +1,7 @@
 package dev.holdfast.cli.audit;
 
 import dev.holdfast.audit.fold.Past;
+import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Mark;
 import dev.holdfast.audit.timeline.Picture;
@@ -30,7 +31,8 @@ import picocli.CommandLine.Option;
         name = "timeline",
         description = {
             "Show the cluster's decisions as a list or as a picture.",
-            "The picture has one lane for each node and guest.",
+            "The picture has one lane for each node and guest. Without --from or --all it shows about the last hour of a "
+                    + "cluster, or all of a file.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -50,6 +52,9 @@ public final class TimelineCommand extends Verb implements TopCommand {
 
     @Option(names = "--to", paramLabel = "WHEN", description = "End at this time, or this long ago (1h).")
     private String to;
+
+    @Option(names = "--all", description = "Read the whole journal. This takes longer the older the cluster is.")
+    private boolean all;
 
     @Option(names = "--guest", paramLabel = "GUEST", description = "Show only this guest. Repeatable. Default: all")
     private List<String> guests = List.of();
@@ -71,11 +76,20 @@ public final class TimelineCommand extends Verb implements TopCommand {
         if (end.isBefore(begin)) {
             throw Failure.badInput("--to " + to + " is before --from " + from);
         }
+        if (all && from != null) {
+            throw Failure.badInput("give either --all or --from, not both");
+        }
         Set<String> wanted = new HashSet<>(guests);
         wanted.addAll(nodes);
         try (JournalSource source = journal.open(this)) {
-            Past past = from == null ? source.past() : source.past(begin);
-            Lanes lanes = Lanes.of(past, begin, end, name -> wanted.isEmpty() || wanted.contains(name));
+            History history = source.history(screen()::progress);
+            History.Recent read = all || from != null
+                    ? new History.Recent(all ? history.all() : history.since(begin), false)
+                    : history.recent(end);
+            Lanes lanes = Lanes.of(read.past(), begin, end, name -> wanted.isEmpty() || wanted.contains(name));
+            if (read.leavesOut()) {
+                screen().progress("Showing decisions since " + time(lanes.from()) + ". For older ones use --from 7d or --all.");
+            }
             String title = source.cluster() + ", " + time(lanes.from()) + " to " + time(lanes.to());
             boolean drawn = draw(svg, Picture.svg(lanes, title, ZoneId.systemDefault()))
                     | draw(html, Picture.html(lanes, title, ZoneId.systemDefault()));

@@ -62,11 +62,12 @@ public final class WhyCommand extends Verb implements TopCommand {
     public Integer call() {
         Instant until = at == null ? Instant.MAX : Since.parse("--at", at, Instant.now());
         try (JournalSource source = journal.open(this)) {
-            Why why = new Why(source.past(), until);
-            Explanation explanation = explain(why).orElseThrow(() -> Failure.badInput("'" + subject
-                    + "' is no guest, node or decision that the journal tells of; there are "
-                    + (why.names().isEmpty() ? "none yet" : String.join(", ", why.names()))));
-            List<String> text = text(explanation, why.obstacle());
+            Answer answer = source.history(screen()::progress).why(until, this::answer);
+            if (answer.hidesNode()) {
+                screen().progress("This is about guest " + subject + ". For the node: ./holdfast why --node " + subject);
+            }
+            Explanation explanation = answer.explanation();
+            List<String> text = text(explanation, answer.obstacle());
             if (screen().isJson()) {
                 screen().line(Json.line(fields(explanation).and("text", String.join("\n", text))));
             } else {
@@ -78,12 +79,17 @@ public final class WhyCommand extends Verb implements TopCommand {
         }
     }
 
+    private record Answer(Explanation explanation, Optional<String> obstacle, boolean hidesNode) {}
+
+    private Answer answer(Why why) {
+        Explanation explanation = explain(why).orElseThrow(() -> Failure.badInput("the journal has no guest, node or decision '"
+                + subject + "'. Guests and nodes: " + (why.names().isEmpty() ? "none yet" : String.join(", ", why.names()))));
+        return new Answer(explanation, why.obstacle(), !node && why.isAmbiguous(subject));
+    }
+
     private Optional<Explanation> explain(Why why) {
         if (node) {
-            return Optional.of(why.nodeNamed(subject).orElseThrow(() -> Failure.badInput("the journal knows no node '" + subject + "'")));
-        }
-        if (why.isAmbiguous(subject)) {
-            screen().progress("This is about guest " + subject + ". For the node: ./holdfast why --node " + subject);
+            return Optional.of(why.nodeNamed(subject).orElseThrow(() -> Failure.badInput("the journal has no node '" + subject + "'")));
         }
         Optional<Explanation> named = why.named(subject);
         return named.isPresent() || !subject.matches("\\d{1,18}") ? named : why.decision(Long.parseLong(subject));
@@ -94,10 +100,10 @@ public final class WhyCommand extends Verb implements TopCommand {
         if (!explanation.standing().isEmpty()) {
             lines.add(explanation.standing() + ".");
         }
-        obstacle.ifPresent(what -> lines.add("Nothing is started now: " + what + "."));
+        obstacle.ifPresent(what -> lines.add("No guest can start now: " + what + "."));
         Told main = explanation.decision();
         if (main == null) {
-            lines.add("Nothing was ever decided about it.");
+            lines.add("The journal holds no decision about it.");
         } else {
             lines.add("");
             lines.add(main.decision().event().summary());
@@ -115,7 +121,7 @@ public final class WhyCommand extends Verb implements TopCommand {
         }
         if (explanation.chain().size() > 1) {
             lines.add("");
-            lines.add("How it came, and what followed:");
+            lines.add("Decisions before and after:");
             explanation.chain().forEach(told -> lines.add("  %s  %5d  %-20s %s".formatted(
                     time(told), told.decision().sequence(), told.decision().cause().rule(),
                     told.decision().event().summary())));
@@ -126,14 +132,14 @@ public final class WhyCommand extends Verb implements TopCommand {
     private static void evidence(Told main, List<String> lines) {
         List<Evidence> evidence = main.decision().cause().evidence();
         for (Evidence each : evidence) {
-            lines.add("  evidence  " + each.witness() + "/" + each.incarnation() + ": its beats at offsets "
-                    + each.baseOffset() + " and " + each.offset() + " prove that it lived through "
+            lines.add("  evidence  " + each.witness() + "/" + each.incarnation() + ": its heartbeats at offsets "
+                    + each.baseOffset() + " and " + each.offset() + " confirm "
                     + Span.of(each.proven()) + " of the silence");
         }
         if (main.needed() != null && !evidence.isEmpty()) {
             lines.add("  proven    " + Span.of(Majority.provenByWitnesses(evidence.stream().map(Evidence::proven).toList()))
                     + " by at least " + Majority.WITNESSES + " of them, needed " + Span.of(main.needed())
-                    + " (what its own beats named as lease and watchdog, and the margin of profile " + main.profile() + ")");
+                    + " (the node's lease and watchdog timeout, plus the margin of profile " + main.profile() + ")");
         }
     }
 

@@ -103,10 +103,10 @@ class ReceiptCommandTest {
         assertThat(out.toString()).contains(
                 "Receipt " + number() + " of cluster clinic: shop-db, failover from ",
                 " s: from the last heartbeat of node ",
-                ", by which the rules count",
-                "R6_SILENCE: two other nodes proved",
+                ", the time that the rules use",
+                "R6_SILENCE: two other nodes confirmed",
                 "needed 17.0 s",
-                "It is copied every 5.0 s; no limit is set",
+                "It is copied every 5.0 s; no data loss limit is set",
                 "came back and",
                 "profile default: lease 10.0 s, watchdog 5.0 s, margin 2.0 s");
         assertThat(out.toString().lines()).noneMatch(line -> line.contains("null"));
@@ -116,7 +116,7 @@ class ReceiptCommandTest {
     void aReceiptNobodyHasIsNotFoundAndSaysWhereToLook() {
         assertThat(run("receipt", "1")).isEqualTo(ExitCode.USAGE);
 
-        assertThat(err.toString()).contains("no receipt of '1'", "'receipt' alone lists them");
+        assertThat(err.toString()).contains("no finished outage found for '1'", "List them with: ", "holdfast receipt");
     }
 
     @Test

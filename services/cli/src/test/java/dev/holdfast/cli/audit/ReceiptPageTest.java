@@ -68,7 +68,7 @@ class ReceiptPageTest {
         assertThat(browser.seen("h1")).isEqualTo("shop-db was away for " + Span.of(failover.silent()));
         assertThat(browser.seen("#outage")).startsWith(Span.of(failover.silent()));
         assertThat(browser.seen("#rpo")).startsWith(Span.of(failover.loss().window()));
-        assertThat(browser.seen("#rule")).contains("R6_SILENCE", "silent for longer than anything may run there");
+        assertThat(browser.seen("#rule")).contains("R6_SILENCE", "sent no heartbeat for longer than the limit");
         assertThat(browser.seen("#evidence")).contains("needed", "17.000 s");
         assertThat(browser.seen("#decisions"))
                 .contains(failover.decisions().stream().map(Line::hash).toArray(String[]::new));

@@ -6,6 +6,7 @@ import dev.holdfast.audit.check.NodeSignatures;
 import dev.holdfast.audit.file.JournalFile;
 import dev.holdfast.audit.fold.JournalReader;
 import dev.holdfast.audit.fold.Past;
+import dev.holdfast.audit.history.History;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.journal.JournalHead;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
@@ -106,6 +108,15 @@ public abstract sealed class JournalSource implements AutoCloseable {
         return new Past(codecs(), values());
     }
 
+    /**
+     * Answers questions about its past: on a cluster from the parts that each needs, in a file from all of it.
+     *
+     * @param notes gets sentences for people about what is read
+     */
+    public History history(Consumer<String> notes) {
+        return History.of(this::past);
+    }
+
     final <T extends AutoCloseable> T opened(T resource) {
         open.add(resource);
         return resource;
@@ -154,7 +165,7 @@ public abstract sealed class JournalSource implements AutoCloseable {
                         .partitionResult(journal).get().offset();
                 return Beginning.of(first, new RetentionBook(access.admin()).kept().get(journal.topic()));
             } catch (ExecutionException failed) {
-                throw Failure.noAnswer("the brokers do not say where the journal begins: " + failed.getCause().getMessage());
+                throw Failure.noAnswer("the brokers did not return the first offset of the journal: " + failed.getCause().getMessage());
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
                 throw Failure.failed("interrupted");
@@ -174,6 +185,11 @@ public abstract sealed class JournalSource implements AutoCloseable {
         @Override
         public Iterator<byte[]> valuesFrom(Instant time) {
             return toHead(tail().fromTime(time));
+        }
+
+        @Override
+        public History history(Consumer<String> notes) {
+            return History.of(this::past, () -> ClusterIndex.open(access, opened(access.consumer()), OLD_NEWS), notes);
         }
 
         private Iterator<byte[]> toHead(TopicTail tail) {

@@ -35,7 +35,7 @@ public final class ReceiptFiles {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw Failure.failed(folder + " cannot be made: " + e.getMessage(), e);
+            throw Failure.failed(folder + " cannot be created: " + e.getMessage(), e);
         }
         page(page, receipt, cluster);
         write(folder.resolve(name + ".json"), Json.line(ReceiptFields.of(receipt, cluster)) + "\n");

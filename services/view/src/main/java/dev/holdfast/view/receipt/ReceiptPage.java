@@ -87,7 +87,7 @@ public final class ReceiptPage {
                 receipt.number(), cluster);
         add("<h1>%s was away%s</h1>\n", receipt.guest(),
                 receipt.silent() == null ? "" : " for " + ReceiptWords.outage(receipt));
-        add("<p>%s, %s. Times of day are those of %s.</p>\n",
+        add("<p>%s, %s. Time zone: %s.</p>\n",
                 capital(ReceiptWords.way(receipt)), words.day(at), words.zone(at));
         if (receipt.asked() != null) {
             add("<p class=\"%s\">%s</p>\n", receipt.isDrill() ? "drill" : "asked", words.asked(receipt));
@@ -119,7 +119,7 @@ public final class ReceiptPage {
                 + "<th class=\"n\">time of day</th></tr></thead>\n");
         add("<tr><td></td><td>%s</td><td class=\"n\">0.000 s</td><td class=\"n\">%s</td></tr>\n",
                 receipt.from() == null ? "it was well" : switch (receipt.kind()) {
-                    case FAILOVER -> "the last sign of life of node " + receipt.from().node();
+                    case FAILOVER -> "the last heartbeat of node " + receipt.from().node();
                     case MOVE -> "it ran on node " + receipt.from().node() + ", and was to move";
                     case RESTART -> "it ran on node " + receipt.from().node();
                 },
@@ -134,7 +134,7 @@ public final class ReceiptPage {
         }
         add("</table>\n<p class=\"note\">%s</p>\n", ReceiptWords.clocks());
         if (!receipt.whole()) {
-            add("<p>The journal that is kept begins in the midst of this outage: what came before is not shown.</p>\n");
+            add("<p>The start of this outage is no longer in the journal and is not shown.</p>\n");
         }
     }
 
@@ -173,7 +173,7 @@ public final class ReceiptPage {
     private void loss() {
         add("<h2>What was lost</h2>\n<p>%s</p>\n", ReceiptWords.lossMeans(receipt));
         if (receipt.loss().snapshot() != null) {
-            add("<p>Promoted was snapshot <code>%s</code>, GUID <code>%s</code>, of node %s%s.</p>\n",
+            add("<p>The promoted snapshot was <code>%s</code>, GUID <code>%s</code>, of node %s%s.</p>\n",
                     receipt.loss().name(), receipt.loss().guid(), receipt.loss().snapshot().owner(),
                     receipt.loss().asOf() == null ? "" : ", taken at " + words.time(receipt.loss().asOf()));
         }
@@ -186,8 +186,8 @@ public final class ReceiptPage {
         add("<h2>Why it could not run twice</h2>\n<p id=\"rule\">Rule <b>%s</b>: %s.</p>\n<p>%s</p>\n",
                 receipt.proof().rule(), ReceiptWords.rule(receipt), receipt.proof().says());
         if (!receipt.proof().evidence().isEmpty()) {
-            add("<table id=\"evidence\">\n<thead><tr><th>witness</th><th class=\"n\">from its beat at offset</th>"
-                    + "<th class=\"n\">to its beat at offset</th><th class=\"n\">it lived through</th>"
+            add("<table id=\"evidence\">\n<thead><tr><th>witness</th><th class=\"n\">from heartbeat at offset</th>"
+                    + "<th class=\"n\">to heartbeat at offset</th><th class=\"n\">confirmed silence</th>"
                     + "<th class=\"n\">needed</th></tr></thead>\n");
             for (Evidence evidence : receipt.proof().evidence()) {
                 add("<tr><td>node %s, life %s</td><td class=\"n\">%s</td><td class=\"n\">%s</td><td class=\"n\">%s</td>"
@@ -215,13 +215,13 @@ public final class ReceiptPage {
     }
 
     private void checks() {
-        add("<h2>How to check this</h2>\n<p>Each hash is over its entry and the hash of the entry before: none can be changed "
-                + "without all that follow. On any machine that reaches the cluster:</p>\n<table class=\"checks\">\n");
-        check("./holdfast audit", "is the journal what was written, entry by entry?");
-        check("./holdfast replay", "do the same rules come to the same decisions?");
-        check("./holdfast receipt " + receipt.number(), "this receipt again; the hashes must be those above");
-        check(export(), "the journal of that time as a file, to be kept beside this page; all of these read it with --file. "
-                + "If it masks passwords it has other hashes: --with-passwords keeps these");
+        add("<h2>How to check this</h2>\n<p>Each hash covers its entry and the hash before it. Changing one entry changes "
+                + "all later hashes. On any machine that reaches the cluster:</p>\n<table class=\"checks\">\n");
+        check("./holdfast audit", "checks that no journal entry was changed");
+        check("./holdfast replay", "checks that the same rules give the same decisions");
+        check("./holdfast receipt " + receipt.number(), "shows this receipt again; the hashes must match those above");
+        check(export(), "saves the journal of that time; keep it with this page. The commands above read it with --file. "
+                + "Masking passwords changes the hashes; --with-passwords keeps them");
         add("</table>\n<p>Cluster id <code>%s</code>. The journal entry of this receipt is %s, hash <code>%s…</code></p>\n",
                 receipt.settings().clusterId(), receipt.recovered().entry(), receipt.recovered().hash().substring(0, 16));
     }

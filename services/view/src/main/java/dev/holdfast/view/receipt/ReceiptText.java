@@ -26,8 +26,8 @@ public final class ReceiptText {
             lines.add("  " + words.asked(receipt));
         }
         field(lines, "outage", ReceiptWords.outage(receipt) + ": " + ReceiptWords.outageMeans(receipt));
-        field(lines, "  log time", Span.of(receipt.outage()) + ", by which the rules count"
-                + (receipt.whole() ? "" : "; the journal that is kept begins in the midst of it"));
+        field(lines, "  log time", Span.of(receipt.outage()) + ", the time that the rules use"
+                + (receipt.whole() ? "" : "; the start of the outage is no longer in the journal"));
         for (Receipt.Phase phase : receipt.phases()) {
             field(lines, "  " + ReceiptWords.step(phase.step()), "%10s   %s   %s".formatted(
                     ReceiptWords.after(phase.until()), words.time(phase.line().at()),
@@ -47,12 +47,12 @@ public final class ReceiptText {
         field(lines, "rule", receipt.proof().rule() + ": " + ReceiptWords.rule(receipt));
         field(lines, "  proof", receipt.proof().says());
         for (Evidence evidence : receipt.proof().evidence()) {
-            field(lines, "  witness", "%s, life %s: beats at offsets %d to %d prove %s, needed %s".formatted(
+            field(lines, "  witness", "%s, incarnation %s: heartbeats at offsets %d to %d prove %s, needed %s".formatted(
                     evidence.witness(), evidence.incarnation(), evidence.baseOffset(), evidence.offset(),
                     ReceiptWords.after(evidence.proven()), Span.of(receipt.proof().needed())));
         }
         field(lines, "settings", ReceiptWords.timing(receipt));
-        lines.add("  decisions, each with its entry in the journal and the beginning of its hash:");
+        lines.add("  decisions, each with its journal entry and the start of its hash:");
         for (Line line : receipt.decisions()) {
             lines.add("    %6d  entry %-8d %s  %10s  %s".formatted(
                     line.decision().sequence(), line.entry(), line.hash().substring(0, SHORT),

@@ -66,11 +66,11 @@ public final class ReceiptWords {
                 : " from " + (from == null ? "an unknown node" : from) + " to " + receipt.to().node());
     }
 
-    /** {@code node a, life 1.1, epoch 3}. */
+    /** {@code node a, incarnation 1.1, epoch 3}. */
     static String runner(Runner runner) {
         return runner == null
-                ? "unknown: the journal that is kept begins later"
-                : "node " + runner.node() + ", life " + runner.incarnation() + ", epoch " + runner.epoch();
+                ? "unknown: no longer in the journal"
+                : "node " + runner.node() + ", incarnation " + runner.incarnation() + ", epoch " + runner.epoch();
     }
 
     static String step(Step step) {
@@ -91,12 +91,12 @@ public final class ReceiptWords {
         String from = receipt.from() == null ? "its node" : "node " + receipt.from().node();
         String to = "node " + receipt.to().node();
         return switch (step) {
-            case SUSPECTED -> "the others noticed that " + from + " was silent";
-            case FENCED -> "it was proven that nothing could run on " + from + " any more";
-            case RULED_OUT -> "it was certain that it did not run on " + from + " any more";
-            case STOPPED -> receipt.kind() == Kind.MOVE ? "it was stopped in order on " + from : "it had ended on " + from;
+            case SUSPECTED -> "the other nodes noticed that " + from + " was silent";
+            case FENCED -> from + " was fenced: nothing could run there any more";
+            case RULED_OUT -> "the guest could no longer be running on " + from;
+            case STOPPED -> receipt.kind() == Kind.MOVE ? "it was stopped cleanly on " + from : "it had ended on " + from;
             case HANDED_OVER -> "its last changes had arrived on " + to;
-            case PROMOTED -> "the copy on " + to + " became its live data";
+            case PROMOTED -> "the copy on " + to + " became the live volume";
             case STARTED -> "its process ran on " + to;
             case ANSWERED -> "its service answered on " + to;
         };
@@ -111,14 +111,14 @@ public final class ReceiptWords {
     static String outageMeans(Receipt receipt) {
         if (receipt.silent() == null) {
             return receipt.begunAt() == null
-                    ? "the journal that is kept does not show its beginning"
+                    ? "its start is no longer in the journal"
                     : "the clocks of the nodes contradict each other";
         }
         String from = receipt.from() == null ? "its node" : "node " + receipt.from().node();
         return switch (receipt.kind()) {
             case FAILOVER -> "from the last heartbeat of " + from + " to the first answer"
                     + (receipt.livedOn() == null ? ""
-                            : "; cut off from the others, " + from + " may have served people for " + Span.of(receipt.livedOn())
+                            : "; " + from + " was cut off and may have served clients for " + Span.of(receipt.livedOn())
                                     + " of it");
             case MOVE, RESTART -> receipt.sinceAnswer()
                     ? "from the last answer to the first one after"
@@ -135,8 +135,8 @@ public final class ReceiptWords {
 
     /** What the two columns of times are. */
     static String clocks() {
-        return "After is log time: what the nodes have proven to each other to have passed, by which all is decided. Times of "
-                + "day are by the clock of whoever wrote the record, for people, and decide nothing.";
+        return "After is log time: the elapsed time that the nodes' heartbeats prove. All decisions use it. Times of "
+                + "day come from the clock of the machine that wrote the record. No decision uses them.";
     }
 
     /** What the data-loss window means. */
@@ -144,15 +144,15 @@ public final class ReceiptWords {
         Receipt.Loss loss = receipt.loss();
         if (loss.isNothing()) {
             return loss.snapshot() == null
-                    ? "Nothing was lost: it went on with its own, newest data."
-                    : "Nothing was lost: the copy that was promoted was made after it had been stopped.";
+                    ? "Nothing was lost: the guest continued with its newest data."
+                    : "Nothing was lost: the promoted replica was made after the guest stopped.";
         }
         String promise = " It is copied every " + Span.of(loss.interval())
                 + (loss.limit() == null
-                        ? "; no limit is set beyond which a person would be asked."
-                        : "; beyond " + Span.of(loss.limit()) + " a person would have been asked.");
+                        ? "; no data loss limit is set."
+                        : "; a loss of more than " + Span.of(loss.limit()) + " needs an operator's approval.");
         return loss.window() == null
-                ? "How much was lost cannot be known: the clock of the node it ran on began anew in between." + promise
+                ? "The loss is not known: the old node restarted after the snapshot, which reset its clock." + promise
                 : "At most what was written in the last " + Span.of(loss.window()) + " before the outage is lost." + promise;
     }
 
@@ -161,12 +161,12 @@ public final class ReceiptWords {
         Receipt.Kept kept = receipt.kept();
         if (kept == null) {
             return receipt.kind() == Kind.FAILOVER && !receipt.loss().isNothing() && receipt.from() != null
-                    ? "Node " + receipt.from().node() + " was not back yet when this was written: what it holds of its own is still to come."
+                    ? "Node " + receipt.from().node() + " had not returned when this was written. It may still hold unreplicated data."
                     : null;
         }
         return "Node " + kept.node() + " came back and " + (kept.aside().isEmpty()
-                ? "held nothing that was not copied before."
-                : "kept what had not left it as '" + kept.aside() + "', " + Size.of(kept.bytes()) + " ("
+                ? "had no unreplicated data."
+                : "kept its unreplicated data as '" + kept.aside() + "', " + Size.of(kept.bytes()) + " ("
                         + second(kept.line().at()) + ").");
     }
 
@@ -177,23 +177,23 @@ public final class ReceiptWords {
 
     static String rule(Rule rule) {
         return switch (rule) {
-            case R1_INCARNATION -> "a newer life of its node ends the older one";
-            case R6_SILENCE -> "two other nodes proved that its node was silent for longer than anything may run there";
-            case R7_IGNORED -> "a life that was fenced or succeeded is ignored for ever";
+            case R1_INCARNATION -> "a new incarnation of its node ends the old one";
+            case R6_SILENCE -> "two other nodes confirmed that its node sent no heartbeat for longer than the limit";
+            case R7_IGNORED -> "a fenced or replaced incarnation is ignored for ever";
             case SIGNATURE -> "a record counts as a node's only if the node's key signed it";
-            case R8_POSSIBLE_RUNNERS -> "it is started only when nothing else can be running it";
-            case R10_FREEZE -> "the log was in doubt";
-            case R11_PROMOTION -> "a volume changes hands only for one guest, epoch and life of a node";
-            case POWER_OFF -> "its node was confirmed to be without power";
-            case SUSPECT -> "its node was silent while the others went on";
-            case OWN_REPORT -> "its node said so itself";
+            case R8_POSSIBLE_RUNNERS -> "a guest starts only when no other copy can be running";
+            case R10_FREEZE -> "the heartbeat log could not be trusted";
+            case R11_PROMOTION -> "a promotion is valid for one guest, one epoch and one incarnation of a node";
+            case POWER_OFF -> "its node was confirmed to be powered off";
+            case SUSPECT -> "its node was silent while the other nodes sent heartbeats";
+            case OWN_REPORT -> "its node reported it";
             case MAJORITY -> "more than half of the nodes must be live for decisions";
             case COLD_START -> "the whole cluster had been down";
-            case PLACEMENT -> "where a guest goes";
-            case POOL -> "the pool of its node was not fit for it any more";
-            case RESTART_POLICY -> "what follows a failure, by the guest's specification";
-            case RETENTION -> "what diverged is kept for so long and no longer";
-            case OPERATOR -> "a person asked for it";
+            case PLACEMENT -> "the cluster chose a node for it";
+            case POOL -> "the pool of its node could no longer hold it";
+            case RESTART_POLICY -> "the guest's restart policy";
+            case RETENTION -> "a divergent branch is kept for a limited time";
+            case OPERATOR -> "an operator asked for it";
             case PROBE -> "its service did not answer";
         };
     }
