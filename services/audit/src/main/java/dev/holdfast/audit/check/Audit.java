@@ -121,7 +121,7 @@ public final class Audit {
                     return;
                 }
                 if (stranger != null) {
-                    notes.add("before entry " + entry.entry() + " stand " + foreign + " records of somebody else: " + stranger);
+                    notes.add(foreign + " foreign records precede entry " + entry.entry() + ": " + stranger);
                     stranger = null;
                     foreign = 0;
                 }
@@ -145,7 +145,7 @@ public final class Audit {
         }
         if (before != null && !Chain.follows(before, value)) {
             bad(entry.entry(), "is not what was written after entry " + (entry.entry() - 1)
-                    + ": the hash it ends in is not the hash of it");
+                    + ": its hash does not match its content");
             return;
         }
         if (before != null && from == 0) {
@@ -166,7 +166,7 @@ public final class Audit {
     private void checkHead(long entry) {
         if (reason == null && bounds.head() != null && bounds.head().entries() == entry
                 && !bounds.head().chain().equals(Chain.text(before))) {
-            bad(entry, "is not what the cluster's state names as its entry " + entry);
+            bad(entry, "does not match the hash that the cluster's state has for entry " + entry);
         }
     }
 
@@ -224,7 +224,7 @@ public final class Audit {
         }
         if (holdersKnown) {
             holders.take(decided.decision().event())
-                    .ifPresent(second -> bad(decided.entry(), "lets a guest have two holders: " + second));
+                    .ifPresent(second -> bad(decided.entry(), "lets a guest run twice: " + second));
         }
     }
 
@@ -241,7 +241,7 @@ public final class Audit {
                 if (!holdersKnown) {
                     holders.reset(complete.state());
                     holdersKnown = true;
-                    notes.add("holders of guests are known from the checkpoint at entry " + part.entry() + " on");
+                    notes.add("where guests run is known only from the checkpoint at entry " + part.entry());
                 }
             }
         }
@@ -259,10 +259,10 @@ public final class Audit {
             missingSignatures();
         }
         if (bounds.beginning() == Beginning.CUT) {
-            notes.add("the oldest entries were deleted before their time, for want of room on a disk");
+            notes.add("the oldest entries were deleted early because a disk was almost full");
         }
         if (bounds.head() == null && reason == null) {
-            notes.add("where the journal should end is not known: entries cut off at its end would not be missed");
+            notes.add("the expected end of the journal is not known, so entries cut off at the end cannot be detected");
         }
     }
 

@@ -24,14 +24,14 @@ record KeptVerdict(long entry, Consumed record, Authorship authorship, boolean u
         Optional<String> refusal = KeptHeaders.refusalOf(record);
         return switch (authorship.of(record)) {
             case Author.Node(String name) -> refusal
-                    .map(reason -> wrong("was refused as not of " + name + " (" + reason + "), and " + name + " signed it"))
+                    .map(reason -> wrong("was refused as forged (" + reason + "), but " + name + " signed it"))
                     .orElse(Verified.ONE_OWN);
             case Author.Impostor(String name, String reason) -> refusal.isPresent()
                     ? Verified.ONE_REFUSED
-                    : wrong("counted as the word of " + name + ", and is not: " + reason);
+                    : wrong("was accepted as a record of " + name + ", but its signature is not valid: " + reason);
             case Author.Nobody() -> unreadable && refusal.isEmpty()
                     ? Verified.NOTHING
-                    : wrong("counted as the word of a node, and cannot be read: it was changed, or is of a newer release");
+                    : wrong("was accepted as a node's record, but cannot be read: it was changed, or is from a newer release");
         };
     }
 

@@ -156,15 +156,15 @@ public final class NodeSignatures {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (unsigned > 0) {
-            notes.add(unsigned + " beats and reports are not signed: the cluster was made without access control, so nothing "
+            notes.add(unsigned + " heartbeats and reports are not signed: the cluster was made without access control, so nothing "
                     + "proves which node wrote them");
         }
         if (keysUnknown > 0) {
-            notes.add(keysUnknown + " beats and reports stand before the first settings or checkpoint in it: there are no keys "
+            notes.add(keysUnknown + " heartbeats and reports precede the first settings or checkpoint: there are no keys "
                     + "to verify them with");
         }
         if (skipped > 0) {
-            notes.add("the signatures of " + skipped + " beats and reports were not verified: " + whySkipped);
+            notes.add("the signatures of " + skipped + " heartbeats and reports were not verified: " + whySkipped);
         }
         return notes;
     }

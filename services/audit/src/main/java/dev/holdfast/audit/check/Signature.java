@@ -47,7 +47,7 @@ public record Signature(String cluster, long entry, String hash, Instant signedA
     public static Signature parse(String line) {
         String[] words = line.strip().split("\\s+");
         if (words.length != WORDS || !words[0].equals(KIND)) {
-            throw new IllegalArgumentException("'" + line + "' is no signature: expected '" + KIND
+            throw new IllegalArgumentException("'" + line + "' is not a signature: expected '" + KIND
                     + " CLUSTER ENTRY HASH TIME SIGNATURE'");
         }
         try {
@@ -55,7 +55,7 @@ public record Signature(String cluster, long entry, String hash, Instant signedA
                     words[1], Long.parseLong(words[2]), words[3], Instant.parse(words[4]),
                     Base64.getDecoder().decode(words[5]));
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new IllegalArgumentException("'" + line + "' is no signature: " + e.getMessage(), e);
+            throw new IllegalArgumentException("'" + line + "' is not a signature: " + e.getMessage(), e);
         }
     }
 

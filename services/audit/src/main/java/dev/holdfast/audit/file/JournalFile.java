@@ -59,13 +59,13 @@ public final class JournalFile implements Closeable {
         try {
             reader = new DataFileReader<>(path.toFile(), new GenericDatumReader<>(null, SCHEMA));
         } catch (IOException | RuntimeException e) {
-            throw new IOException(path + " is no exported journal: " + e.getMessage(), e);
+            throw new IOException(path + " is not an exported journal: " + e.getMessage(), e);
         }
         JournalFile file = new JournalFile(path, reader);
         for (String key : new String[] {CLUSTER, BEFORE, ENTRIES, CHAIN}) {
             if (reader.getMetaString(key) == null) {
                 reader.close();
-                throw new IOException(path + " is no exported journal: it does not say " + key);
+                throw new IOException(path + " is not an exported journal: its header lacks " + key);
             }
         }
         return file;
@@ -121,7 +121,7 @@ public final class JournalFile implements Closeable {
             return new Bounds(reader.getMetaString(BEFORE), new JournalHead(
                     Long.parseLong(reader.getMetaString(ENTRIES)), reader.getMetaString(CHAIN), 0, Instant.EPOCH));
         } catch (IllegalArgumentException e) {
-            throw new IOException(path + " is spoilt: what it says of its bounds cannot be read: " + e.getMessage(), e);
+            throw new IOException(path + " is damaged: the bounds in its header cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -155,7 +155,7 @@ public final class JournalFile implements Closeable {
 
             private UncheckedIOException spoilt(Throwable e) {
                 return new UncheckedIOException(new IOException(
-                        path + " is spoilt after " + read + " values: " + e.getMessage(), e));
+                        path + " is damaged after " + read + " values: " + e.getMessage(), e));
             }
         };
     }

@@ -53,7 +53,7 @@ public final class Mask {
      */
     public static Mask of(Set<String> guests, Set<String> nodes) {
         if (guests.isEmpty()) {
-            throw new IllegalArgumentException("no guest is named in it: nothing to mask");
+            throw new IllegalArgumentException("the journal names no guest: nothing to mask");
         }
         for (String guest : guests) {
             if (nodes.contains(guest)) {

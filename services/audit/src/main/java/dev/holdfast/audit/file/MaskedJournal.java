@@ -85,13 +85,13 @@ public final class MaskedJournal {
         JournalReader.Line line = reader.read(value);
         if (original != null && line instanceof JournalReader.Line.Read(JournalEntry entry)) {
             if (!Chain.follows(original, value)) {
-                throw new IllegalArgumentException("entry " + entry.entry() + " does not fit its hash, which a masked file would hide");
+                throw new IllegalArgumentException("entry " + entry.entry() + " does not match its hash. Masking would hide that");
             }
             original = Chain.of(value);
         }
         switch (line) {
             case JournalReader.Line.Unreadable unreadable ->
-                throw new IllegalArgumentException("an entry cannot be read, so that it cannot be masked: " + unreadable.reason());
+                throw new IllegalArgumentException("an unreadable entry cannot be masked: " + unreadable.reason());
             case JournalReader.Line.Read(JournalInput input) -> write(masked(input));
             case JournalReader.Line.Read(JournalDecision decided) -> write(new JournalDecision(
                     decided.entry(), decided.version(), (Decision) mask.record(decided.decision())));

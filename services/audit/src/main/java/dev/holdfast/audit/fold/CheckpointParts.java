@@ -46,8 +46,8 @@ public final class CheckpointParts {
         }
         if (part.part() != next || part.parts() < part.part()) {
             values.clear();
-            return new Outcome.Broken("part " + part.part() + " of " + part.parts() + " stands where part " + next
-                    + " should");
+            return new Outcome.Broken("part " + part.part() + " of " + part.parts() + " was found, but part " + next
+                    + " was expected");
         }
         values.put(part.key(), part.value());
         next++;
@@ -62,7 +62,7 @@ public final class CheckpointParts {
     private Outcome outcome(JournalCheckpoint last) {
         String hash = StateHash.of(values);
         if (!hash.equals(last.stateHash())) {
-            return new Outcome.Broken("the hash over its parts is " + hash + ", it says " + last.stateHash());
+            return new Outcome.Broken("the hash over its parts is " + hash + ", but it should be " + last.stateHash());
         }
         try {
             List<Record> entities = new ArrayList<>();

@@ -167,8 +167,8 @@ public final class Past implements Iterator<Past.Turn> {
                 case JournalReader.Line.Read read -> {
                     if (last != 0 && read.entry().entry() != last + 1) {
                         throw new BrokenJournal(stranger == null
-                                ? "entry " + read.entry().entry() + " follows entry " + last + ". 'audit' says more"
-                                : "entry " + (last + 1) + " cannot be read: " + stranger + ". 'audit' says more");
+                                ? "entry " + read.entry().entry() + " follows entry " + last + ". Run 'audit' for details"
+                                : "entry " + (last + 1) + " cannot be read: " + stranger + ". Run 'audit' for details");
                     }
                     last = read.entry().entry();
                     lastValue = value;

@@ -92,8 +92,8 @@ final class Comparison {
         stranger = null;
         strangers = 0;
         if (entry.version() != JournalEntry.VERSION) {
-            fault("entry " + entry.entry() + " is of journal version " + entry.version()
-                    + "; this build folds version " + JournalEntry.VERSION);
+            fault("entry " + entry.entry() + " has journal version " + entry.version()
+                    + "; this release reads version " + JournalEntry.VERSION);
         }
         last = entry.entry();
     }
@@ -110,7 +110,7 @@ final class Comparison {
             state = outcome.state();
             expected.addAll(outcome.decisions());
         } catch (RuntimeException e) {
-            fault("entry " + entry.entry() + ", input " + input + ": the fold cannot get past it: " + e.getMessage());
+            fault("entry " + entry.entry() + ", input " + input + ": the replay cannot continue: " + e.getMessage());
         }
     }
 
@@ -145,7 +145,7 @@ final class Comparison {
         } else if (state.equals(stated)) {
             checkpoints++;
         } else {
-            fault("checkpoint that ends at entry " + entry + " is not what the fold comes to: " + difference(stated));
+            fault("checkpoint that ends at entry " + entry + " differs from the replayed state: " + difference(stated));
             state = stated;
         }
     }

@@ -119,8 +119,8 @@ public final class Picture {
 
     private void legend(int y) {
         String[][] entries = {
-            {"WELL", "beats, answers"}, {"UNCERTAIN", "suspect, on its way"}, {"DOWN", "fenced, lapsed, down"},
-            {"OFF", "stopped, not there"}};
+            {"WELL", "live, answers"}, {"UNCERTAIN", "suspect, changing"}, {"DOWN", "fenced, lapsed, down"},
+            {"OFF", "stopped, absent"}};
         double x = LEFT;
         for (String[] entry : entries) {
             out.append("<rect class=\"").append(entry[0]).append("\" x=\"").append(number(x)).append("\" y=\"")

@@ -108,8 +108,8 @@ final class Leases {
         return new Difference(
                 Kind.LEASE, beat.node(), beat.incarnation(), Change.ADDED, delta, null,
                 before == null ? Moment.of(turn) : before.supposed(), new ArrayList<>(beat.running().keySet()),
-                "its lease of " + DurationText.of(lease) + " would have ended: beat " + beat.seq() + " was sent "
-                        + held.toMillis() + " ms after the newest that was acknowledged");
+                "its lease of " + DurationText.of(lease) + " would have ended: heartbeat " + beat.seq() + " was sent "
+                        + held.toMillis() + " ms after the last acknowledged one");
     }
 
     /** A lease that ended would have ended at another time, if at all. */
@@ -131,6 +131,6 @@ final class Leases {
         return new Difference(
                 Kind.LEASE, lapsed.node(), lapsed.incarnation(), Difference.of(delta), delta, Moment.of(turn), null, guests,
                 "its lease ended" + (delta.isPositive()
-                        ? "; by a longer one it would have had until then for an acknowledgement to come" : ""));
+                        ? "; a longer lease would have waited until then for an acknowledgement" : ""));
     }
 }

@@ -74,7 +74,7 @@ class AuditTest {
         AuditResult result = withoutFifty(Beginning.of(70, new Kept(Duration.ofDays(400), 70, List.of(), 70)));
 
         assertThat(result.missing()).isZero();
-        assertThat(result.notes()).contains("the oldest entries were deleted before their time, for want of room on a disk");
+        assertThat(result.notes()).contains("the oldest entries were deleted early because a disk was almost full");
     }
 
     private static AuditResult withoutFifty(Beginning beginning) {
@@ -157,7 +157,7 @@ class AuditTest {
         AuditResult result = audit(values, bounds);
         assertThat(result.isOk()).as("%s", result).isTrue();
         assertThat(result.entries()).isEqualTo(ENTRIES);
-        assertThat(result.notes()).first().asString().contains("before entry 101 stand 2 records of somebody else");
+        assertThat(result.notes()).first().asString().contains("2 foreign records precede entry 101");
 
         values.remove(102);
         assertThat(audit(values, bounds).firstBad()).isEqualTo(101);
@@ -166,6 +166,6 @@ class AuditTest {
     @Test
     void anEndThatNobodyKnowsIsSaid() {
         assertThat(audit(corpus, Bounds.UNKNOWN).notes())
-                .anySatisfy(note -> assertThat(note).contains("where the journal should end is not known"));
+                .anySatisfy(note -> assertThat(note).contains("the expected end of the journal is not known"));
     }
 }

@@ -95,7 +95,7 @@ class NodeSignaturesTest {
         AuditResult result = audit(rewritten(journal.values(), forged, beat -> without(beat, "signature-refused")));
 
         assertThat(result.firstBad()).isEqualTo(forged + 1);
-        assertThat(result.reason()).contains("counted as the word of b", "not by this node's key");
+        assertThat(result.reason()).contains("was accepted as a record of b", "not by this node's key");
     }
 
     @Test
@@ -107,7 +107,7 @@ class NodeSignaturesTest {
         AuditResult result = audit(rewritten(journal.values(), last, beat -> without(beat, SignedRecord.HEADER)));
 
         assertThat(result.firstBad()).isEqualTo(last + 1);
-        assertThat(result.reason()).contains("counted as the word of c", "it is not signed");
+        assertThat(result.reason()).contains("was accepted as a record of c", "it is not signed");
     }
 
     @Test
@@ -122,7 +122,7 @@ class NodeSignaturesTest {
         }));
 
         assertThat(result.firstBad()).isEqualTo(last + 1);
-        assertThat(result.reason()).contains("was refused as not of c", "and c signed it");
+        assertThat(result.reason()).contains("was refused as forged", "but c signed it");
     }
 
     @Test
@@ -147,7 +147,7 @@ class NodeSignaturesTest {
         assertThat(result.isOk()).as("%s", result).isTrue();
         assertThat(result.signedByNodes()).isPositive().isLessThan(60);
         assertThat(result.notes()).anySatisfy(note -> assertThat(note)
-                .contains("beats and reports stand before the first settings or checkpoint"));
+                .contains("heartbeats and reports precede the first settings or checkpoint"));
     }
 
     @Test
@@ -159,9 +159,9 @@ class NodeSignaturesTest {
         AuditResult part = audit(journal.values(), NodeSignatures.since(Recorded.CODECS, later));
         assertThat(part.signedByNodes()).isEqualTo(1);
         assertThat(part.notes())
-                .contains("the signatures of 29 beats and reports were not verified: they are from before " + later);
+                .contains("the signatures of 29 heartbeats and reports were not verified: they are from before " + later);
         assertThat(audit(journal.values(), NodeSignatures.unverified(Recorded.CODECS, "names are masked")).notes())
-                .contains("the signatures of 30 beats and reports were not verified: names are masked");
+                .contains("the signatures of 30 heartbeats and reports were not verified: names are masked");
     }
 
     // ---- a forger who can compute hashes

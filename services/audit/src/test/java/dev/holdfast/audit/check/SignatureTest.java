@@ -48,9 +48,9 @@ class SignatureTest {
     @Test
     void aLineThatIsNoneIsRefused() {
         assertThatThrownBy(() -> Signature.parse("holdfast-journal-v1 clinic ten"))
-                .hasMessageContaining("is no signature");
+                .hasMessageContaining("is not a signature");
         assertThatThrownBy(() -> Signature.parse(of(3).line().replace("12:00", "noon")))
-                .hasMessageContaining("is no signature");
+                .hasMessageContaining("is not a signature");
     }
 
     @Test

@@ -107,7 +107,7 @@ class JournalFileTest {
         Path text = Files.writeString(folder.resolve("notes.txt"), "hello");
 
         assertThatThrownBy(() -> JournalFile.open(text))
-                .isInstanceOf(IOException.class).hasMessageContaining("is no exported journal");
+                .isInstanceOf(IOException.class).hasMessageContaining("is not an exported journal");
     }
 
     @Test
@@ -148,7 +148,7 @@ class JournalFileTest {
         MaskedJournal writer = new MaskedJournal(Mask.ofPasswords(), Recorded.CODECS, _ -> { }).following(beginning());
         writer.add(journal.get(0));
 
-        assertThatThrownBy(() -> writer.add(journal.get(2))).hasMessageContaining("entry 3 does not fit its hash");
+        assertThatThrownBy(() -> writer.add(journal.get(2))).hasMessageContaining("entry 3 does not match its hash");
     }
 
     @Test

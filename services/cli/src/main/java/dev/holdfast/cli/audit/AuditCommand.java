@@ -66,12 +66,12 @@ public final class AuditCommand extends Verb implements TopCommand {
     @Override
     public Integer call() {
         if (signatures == null != (key == null)) {
-            throw Failure.badInput("--signatures and --key go together: signatures prove nothing without the key");
+            throw Failure.badInput("give both --signatures and --key: signatures cannot be checked without the key");
         }
         Instant from = nodesFrom == null ? Instant.MIN : Since.parse("--node-signatures-from", nodesFrom, Instant.now());
         try (JournalSource source = journal.open(this)) {
             if (source.hasOwnChain()) {
-                screen().progress("note: this file is masked and has hashes of its own. To compare with receipts or with the "
+                screen().progress("note: this file is masked and has its own hashes. To compare with receipts or with the "
                         + "signatures of 'audit sign', use 'export --with-passwords'");
             }
             ProgressBar bar = new ProgressBar(screen(), "checked", source.bounds());
@@ -99,7 +99,7 @@ public final class AuditCommand extends Verb implements TopCommand {
                         + "', this is '" + cluster + "'");
             }
             if (!each.isBy(by)) {
-                throw Failure.failed(signatures + ": the signature of entry " + each.entry() + " is not by the key " + key);
+                throw Failure.failed(signatures + ": the signature of entry " + each.entry() + " was not made with the key " + key);
             }
         }
         return all;
@@ -110,7 +110,7 @@ public final class AuditCommand extends Verb implements TopCommand {
         String missing = result.missing() == 0
                 ? ""
                 : "BEGINS TOO LATE: entries 1 to " + result.missing() + " are gone, and not all were deleted by the cluster; "
-                        + "what is left is ";
+                        + "the rest is ";
         screen().result(
                 result.isOk()
                         ? missing + "sound: " + result.entries() + " entries, " + range + ", " + result.checkpoints()

@@ -152,8 +152,8 @@ public final class ExportCommand extends Verb implements TopCommand {
             ReplayResult result = new Replay(masked.codecs()).run(masked.values());
             if (!result.isSound()) {
                 Files.delete(target);
-                throw Failure.failed("--mask-names: with other names something else would have been decided; a guest's name is "
-                        + "probably also a word in texts: " + String.join(", ", slice.guests()) + ". Nothing was written");
+                throw Failure.failed("--mask-names: masking changes the decisions. One of these guest names is "
+                        + "probably also a word in a stored text: " + String.join(", ", slice.guests()) + ". Nothing was written");
             }
         }
     }
@@ -163,7 +163,7 @@ public final class ExportCommand extends Verb implements TopCommand {
         Map<String, String> masked = names == null ? Map.of() : names.names();
         masked.forEach((name, shown) -> screen().progress(shown + " stands for " + name));
         if (masksPasswords) {
-            screen().progress("note: passwords are masked, so the file has hashes of its own; --with-passwords keeps the cluster's");
+            screen().progress("note: passwords are masked, so the file has its own hashes; --with-passwords keeps the cluster's");
         }
         screen().result(
                 written + " entries, " + slice.first() + " to " + slice.last() + ", " + Size.of(bytes) + ", in " + target,

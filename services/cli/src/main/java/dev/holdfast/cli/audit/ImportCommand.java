@@ -48,7 +48,7 @@ public final class ImportCommand extends Verb implements TopCommand {
             throw Failure.failed(spoilt.getCause().getMessage(), spoilt);
         }
         if (!result.isOk()) {
-            throw Failure.failed(file + " was changed: " + result.reason() + ". It was not kept");
+            throw Failure.failed(file + " was changed: " + result.reason() + ". It was not imported");
         }
         Path kept = data().resolve("imported")
                 .resolve(cluster + "-" + (result.to() - result.entries() + 1) + "-" + result.to() + ".journal");
@@ -69,9 +69,9 @@ public final class ImportCommand extends Verb implements TopCommand {
             Files.createDirectories(kept.getParent());
             Files.copy(file, kept);
         } catch (FileAlreadyExistsException e) {
-            throw Failure.failed(kept + " is there already");
+            throw Failure.failed(kept + " already exists");
         } catch (IOException e) {
-            throw Failure.failed("it could not be kept in " + kept + ": " + e.getMessage(), e);
+            throw Failure.failed("the file could not be copied to " + kept + ": " + e.getMessage(), e);
         }
     }
 }

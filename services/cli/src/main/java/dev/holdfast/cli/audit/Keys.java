@@ -48,17 +48,17 @@ final class Keys {
         }
         Matcher found = Pattern.compile("-----BEGIN " + kind + "-----([^-]+)-----END " + kind + "-----").matcher(text);
         if (!found.find()) {
-            throw Failure.badInput(file + " holds no '-----BEGIN " + kind + "-----'");
+            throw Failure.badInput(file + " has no line '-----BEGIN " + kind + "-----'");
         }
         try {
             return Base64.getMimeDecoder().decode(found.group(1));
         } catch (IllegalArgumentException e) {
-            throw Failure.badInput(file + " is spoilt: " + e.getMessage());
+            throw Failure.badInput(file + " is damaged: " + e.getMessage());
         }
     }
 
     private static Failure no(Path file, String kind, String fix, Exception e) {
-        return Failure.badInput(file + " is no " + kind + " key for " + ALGORITHM + " (" + e.getMessage() + "); '" + fix
-                + "' makes one");
+        return Failure.badInput(file + " is not an " + ALGORITHM + " " + kind + " key (" + e.getMessage()
+                + "). Create one with: " + fix);
     }
 }

@@ -52,7 +52,7 @@ public final class ReplayCommand extends Verb implements TopCommand {
             screen().result(
                     result.entries() + " entries, " + result.inputs() + " inputs, " + result.decisions()
                             + " decisions: " + result.mismatches() + " mismatches, " + result.checkpoints()
-                            + " checkpoints met, " + result.faults().size() + " faults; folded from entry " + result.from(),
+                            + " checkpoints met, " + result.faults().size() + " faults; replayed from entry " + result.from(),
                     fields(result));
             return result.isSound() ? ExitCode.OK : ExitCode.FAILED;
         }

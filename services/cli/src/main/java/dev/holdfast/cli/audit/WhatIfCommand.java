@@ -81,7 +81,7 @@ public final class WhatIfCommand extends Verb implements TopCommand {
     @Override
     public Integer call() {
         if (changes().isEmpty() && profile == null && without.isEmpty()) {
-            throw Failure.badInput("nothing is supposed: name a --profile, a value such as --lease 7s, or --without-node");
+            throw Failure.badInput("nothing to simulate. Give --profile, a value such as --lease 7s, or --without-node");
         }
         Instant begin = from == null ? Instant.EPOCH : Since.parse("--from", from, Instant.now());
         Instant end = to == null ? Instant.MAX : Since.parse("--to", to, Instant.now());
@@ -99,7 +99,7 @@ public final class WhatIfCommand extends Verb implements TopCommand {
     private List<Difference> differences(JournalSource source, Instant begin, Instant end, ProgressBar bar) {
         Past past = source.past(begin);
         if (!past.hasNext()) {
-            throw Failure.failed("nothing is kept of that time");
+            throw Failure.failed("the journal has no entries for that time");
         }
         try {
             List<Difference> differences =
@@ -107,7 +107,7 @@ public final class WhatIfCommand extends Verb implements TopCommand {
             past.state().map(ClusterState::settings).ifPresent(this::knowsNodes);
             return differences;
         } catch (IllegalArgumentException impossible) {
-            throw Failure.badInput("no cluster could have run so: " + impossible.getMessage());
+            throw Failure.badInput("these settings are not valid: " + impossible.getMessage());
         } catch (Past.BrokenJournal broken) {
             throw Failure.failed(broken.getMessage(), broken);
         }

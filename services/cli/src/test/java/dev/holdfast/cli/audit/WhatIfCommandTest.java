@@ -104,7 +104,7 @@ class WhatIfCommandTest {
     void whatNoClusterCouldRunWithIsRefusedWithTheRule() {
         assertThat(whatIf("--lease", "4s", "--wd", "2s")).isEqualTo(ExitCode.USAGE);
 
-        assertThat(err.toString()).contains("no cluster could have run so: timing.lease is 4 s; it must be at least 6 s");
+        assertThat(err.toString()).contains("these settings are not valid: timing.lease is 4 s; it must be at least 6 s");
     }
 
     @Test
@@ -118,6 +118,6 @@ class WhatIfCommandTest {
     void nothingSupposedIsNoQuestion() {
         assertThat(whatIf()).isEqualTo(ExitCode.USAGE);
 
-        assertThat(err.toString()).contains("nothing is supposed");
+        assertThat(err.toString()).contains("nothing to simulate");
     }
 }
