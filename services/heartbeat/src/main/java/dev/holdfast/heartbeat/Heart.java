@@ -13,7 +13,6 @@ import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.guard.client.Answer;
-import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.clock.LeaseClock;
 import dev.holdfast.guard.clock.TimeLeft;
 import dev.holdfast.guard.clock.WitnessClock;
@@ -59,7 +58,7 @@ public final class Heart implements AutoCloseable {
     private final Pulse pulse;
     private final LeaseClock leaseClock;
     private final TopicWriter<NodeMessage> log;
-    private final GuardClient guard;
+    private final Watchdog guard;
     private final Listener listener;
 
     private final Supplier<Optional<Path>> hangingDisk;
@@ -98,7 +97,7 @@ public final class Heart implements AutoCloseable {
             Supplier<MachineHost> host,
             Supplier<Optional<Path>> hangingDisk,
             TopicWriter<NodeMessage> log,
-            GuardClient guard,
+            Watchdog guard,
             Listener listener) {
         this.pulse = pulse;
         this.leaseClock = leaseClock;
@@ -187,7 +186,8 @@ public final class Heart implements AutoCloseable {
         end(reason, detail);
     }
 
-    private void beat() {
+    /** One tick of the thread that sends heartbeats. */
+    void beat() {
         if (isHeldBack()) {
             return;
         }
@@ -234,7 +234,8 @@ public final class Heart implements AutoCloseable {
         listener.acknowledged(leaseClock.now().minus(sent.leaseSentAt()));
     }
 
-    private void feed() {
+    /** One tick of the thread that feeds the guard. */
+    void feed() {
         switch (beating.feed()) {
             case Beating.Feeding.Feed feeding -> feed(feeding);
             case Beating.Feeding.Wait() -> { }

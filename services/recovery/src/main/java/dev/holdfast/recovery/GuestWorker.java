@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,9 +56,9 @@ final class GuestWorker implements AutoCloseable {
 
     private final String guest;
     private final NodeFacts node;
-    private final GuardClient guard;
+    private final ProcessTable guard;
     private final FloorFile floors;
-    private final ReportWriter<GuestReport> reports;
+    private final Consumer<GuestReport> reports;
     private final Supplier<Duration> clock;
     private final ExecutorService thread;
     private final GuestDuty duty;
@@ -78,6 +79,20 @@ final class GuestWorker implements AutoCloseable {
             RunningGuests running,
             ReportWriter<GuestReport> reports,
             Supplier<Duration> clock) {
+        this(guest, node, new ProcessTable.OfGuard(guard), floors, running, reports::file, clock,
+                Executors.newSingleThreadExecutor(Thread.ofPlatform().name("guest-" + guest).daemon().factory()));
+    }
+
+    /** @param thread runs one task after the other; closed with this */
+    GuestWorker(
+            String guest,
+            NodeFacts node,
+            ProcessTable guard,
+            FloorFile floors,
+            RunningGuests running,
+            Consumer<GuestReport> reports,
+            Supplier<Duration> clock,
+            ExecutorService thread) {
         this.guest = guest;
         this.node = node;
         this.guard = guard;
@@ -86,8 +101,7 @@ final class GuestWorker implements AutoCloseable {
         this.clock = clock;
         this.duty = new GuestDuty(guest, node.node(), node.incarnation(), running, clock);
         this.age = new VolumeAge(node, LOG_READ_WITHIN);
-        this.thread = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().name("guest-" + guest).daemon().factory());
+        this.thread = thread;
     }
 
     void onStart(StartGuest order) {
@@ -127,7 +141,7 @@ final class GuestWorker implements AutoCloseable {
         try {
             floor = floors.of(guest);
         } catch (IOException unreadable) {
-            duty.floorUnknown(order, unreadable.getMessage()).ifPresent(reports::file);
+            duty.floorUnknown(order, unreadable.getMessage()).ifPresent(reports);
             return;
         }
         // The guard's deadline is never after the end of the lease: armed means that both hold.
@@ -179,7 +193,7 @@ final class GuestWorker implements AutoCloseable {
         } catch (IOException notFiled) {
             LOG.warn("the floor of {} is not raised to {}: {}", guest, order.epoch(), notFiled.getMessage());
         }
-        reports.file(duty.refused(order, reason));
+        reports.accept(duty.refused(order, reason));
     }
 
     private void launch(StartGuest order) {
@@ -204,7 +218,7 @@ final class GuestWorker implements AutoCloseable {
         Optional<GuestVolumes.Problem> problem =
                 order.newVolume() ? node.volumes().create(guest) : node.volumes().missing(guest);
         if (problem.isPresent()) {
-            reports.file(problem.get().nothingThere()
+            reports.accept(problem.get().nothingThere()
                     ? duty.noVolume(order, problem.get().reason())
                     : duty.notStarted(order, true, problem.get().reason()));
             return;
@@ -239,7 +253,7 @@ final class GuestWorker implements AutoCloseable {
     private void started(StartGuest order, ProcessIdentity process, Likeness like, InputStream memory) {
         program = StartedProgram.of(order, node, memory);
         likeness = like;
-        reports.file(duty.started(order, process.pid()));
+        reports.accept(duty.started(order, process.pid()));
         PresentProbe probe = new PresentProbe(
                 order.spec(), node.placeholders().apply(order), MachineSockets.of(node.run(), guest),
                 () -> node.known().apply(guest));
@@ -266,7 +280,7 @@ final class GuestWorker implements AutoCloseable {
     }
 
     private void notStarted(StartGuest order, boolean refused, String reason) {
-        reports.file(duty.notStarted(order, refused, reason));
+        reports.accept(duty.notStarted(order, refused, reason));
     }
 
     private void health(StartGuest order, ProbeNews news) {
@@ -279,7 +293,7 @@ final class GuestWorker implements AutoCloseable {
                 program.answers();
             }
             Duration silent = answering ? null : probing.silentFor().orElse(null);
-            reports.file(new GuestReport.GuestHealth(
+            reports.accept(new GuestReport.GuestHealth(
                     guest, order.epoch(), node.node(), node.incarnation(), clock.get(), answering, describe(news), silent));
         });
     }
@@ -329,7 +343,7 @@ final class GuestWorker implements AutoCloseable {
     /** It may still be running. Without the guard the end of this incarnation will tell, and this says nothing. */
     private void notStopped(StopGuest order, Answer.Refused<Exit> refused) {
         if (refused.reason() != Refusal.CONNECTION_LOST) {
-            reports.file(duty.notStopped(order.epoch(), refused.detail()));
+            reports.accept(duty.notStopped(order.epoch(), refused.detail()));
         }
     }
 
@@ -338,7 +352,7 @@ final class GuestWorker implements AutoCloseable {
             boolean notHere = guard.list() instanceof Answer.Given<List<GuestView>> given
                     && given.value().stream().noneMatch(view -> view.guest().equals(guest)
                             && view.epoch() == order.epoch());
-            duty.nothingRuns(order, floors.of(guest), notHere).ifPresent(reports::file);
+            duty.nothingRuns(order, floors.of(guest), notHere).ifPresent(reports);
         } catch (IOException unreadable) {
             LOG.warn("stop of {} under epoch {}: {}", guest, order.epoch(), unreadable.getMessage());
         }
@@ -355,7 +369,7 @@ final class GuestWorker implements AutoCloseable {
     /** Files the end of a run, with how long nobody was served before. */
     private void ended(GuestReport end) {
         Duration silent = answered == null ? null : Duration.ofNanos(System.nanoTime() - answered);
-        reports.file(end instanceof GuestReport.GuestStopped stopped ? stopped.afterSilence(silent) : end);
+        reports.accept(end instanceof GuestReport.GuestStopped stopped ? stopped.afterSilence(silent) : end);
         answered = null;
     }
 

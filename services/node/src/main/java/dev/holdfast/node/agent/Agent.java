@@ -20,14 +20,42 @@ public final class Agent implements AutoCloseable {
     private static final Duration NOT_READY = Duration.ofMillis(250);
     private static final Duration WELL = Duration.ofSeconds(60);
 
+    /** Measures and spends the time between two incarnations. */
+    interface Timer {
+
+        Timer SYSTEM = new Timer() {
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void sleep(Duration pause) throws InterruptedException {
+                Thread.sleep(pause);
+            }
+        };
+
+        long nanos();
+
+        void sleep(Duration pause) throws InterruptedException;
+    }
+
     private final Surroundings around;
+    private final AgentGuard.Connector guards;
+    private final Timer timer;
     private volatile boolean stopping;
     private volatile Life life;
     private volatile String refused;
     private volatile Thread thread;
 
     public Agent(Surroundings around) {
+        this(around, ConnectedGuard.at(around.facts().run()), Timer.SYSTEM);
+    }
+
+    Agent(Surroundings around, AgentGuard.Connector guards, Timer timer) {
         this.around = around;
+        this.guards = guards;
+        this.timer = timer;
     }
 
     public void start() {
@@ -74,7 +102,7 @@ public final class Agent implements AutoCloseable {
     private void run() {
         Duration pause = FIRST_PAUSE;
         while (!stopping) {
-            long begun = System.nanoTime();
+            long begun = timer.nanos();
             boolean lived = false;
             try {
                 liveOnce();
@@ -88,7 +116,7 @@ public final class Agent implements AutoCloseable {
             } catch (InterruptedException closed) {
                 return;
             }
-            boolean wasWell = System.nanoTime() - begun > WELL.toNanos();
+            boolean wasWell = timer.nanos() - begun > WELL.toNanos();
             pause = wasWell ? FIRST_PAUSE : pause;
             // A log that does not answer yet is no lapse: whoever comes back late may be fenced meanwhile.
             if (!sleep(lived ? pause : NOT_READY)) {
@@ -121,7 +149,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void live(ClusterSettings settings, DecisionNews news) throws Refused, IOException, InterruptedException {
-        try (Life next = new Life(around, settings)) {
+        try (Life next = new Life(around, settings, guards)) {
             next.begin();
             news.follow(next);
             life = next;
@@ -133,7 +161,7 @@ public final class Agent implements AutoCloseable {
 
     private boolean sleep(Duration pause) {
         try {
-            Thread.sleep(pause);
+            timer.sleep(pause);
             return !stopping;
         } catch (InterruptedException closed) {
             return false;

@@ -1,7 +1,6 @@
 package dev.holdfast.node.agent;
 
 import dev.holdfast.guard.client.Answer;
-import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuardStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +11,7 @@ public final class GuardWatch {
     private static final Duration LOOK = Duration.ofMillis(100);
 
     /** Returns once the guard holds no guest and is not killing any. Waits as long as that takes. */
-    void awaitNothingAlive(GuardClient guard) throws IOException, InterruptedException {
+    void awaitNothingAlive(AgentGuard guard) throws IOException, InterruptedException {
         while (true) {
             switch (guard.status()) {
                 case Answer.Given<GuardStatus> given -> {

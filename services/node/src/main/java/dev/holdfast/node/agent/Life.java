@@ -13,7 +13,6 @@ import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.Answer;
-import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
@@ -57,7 +56,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     private final Surroundings around;
     /** What it began with; its heart may have taken on newer ones since. */
     private final ClusterSettings settings;
-    private final GuardClient guard;
+    private final AgentGuard guard;
     private final SeenBeats seen = new SeenBeats();
     private final CompletableFuture<End> end = new CompletableFuture<>();
     private final BeatLog beatLog;
@@ -67,10 +66,10 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     private BeatFiling filing;
 
     /** Connects to log and guard; {@link #begin} does the rest. */
-    Life(Surroundings around, ClusterSettings settings) throws IOException {
+    Life(Surroundings around, ClusterSettings settings, AgentGuard.Connector guards) throws IOException {
         this.around = around;
         this.settings = settings;
-        this.guard = GuardClient.connect(around.facts().run(), "heartbeat", new News());
+        this.guard = guards.connect(new News());
         this.beats = around.clients().beats(settings.timing().lease());
         this.beatLog = new BeatLog(
                 around.facts().node(), settings, around.clients().reader("beats"), around.decoder(),
@@ -153,7 +152,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
 
     private Heart heart(String topicId) {
         Pulse pulse = new Pulse(
-                around.facts().node(), topicId, incarnation, around.facts().bootId(), guard.guard().kind(),
+                around.facts().node(), topicId, incarnation, around.facts().bootId(), guard.kind(),
                 settings.version());
         return new Heart(
                 pulse, settings.timing(), around.leaseClock(), around.witnessClock(), seen, this::running, around.pool(),

@@ -1,0 +1,17 @@
+package dev.holdfast.heartbeat;
+
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.clock.TimeLeft;
+import java.time.Duration;
+
+/** What a {@link Heart} asks of the guard. Both calls answer with the time left until the guard expires. */
+public interface Watchdog {
+
+    /** See {@link GuardClient#arm}. */
+    Answer<Duration> arm(Incarnation incarnation, TimeLeft lease, Duration wd);
+
+    /** See {@link GuardClient#feed}. */
+    Answer<Duration> feed(Incarnation incarnation, TimeLeft lease, Duration wd);
+}

@@ -1,0 +1,255 @@
+package dev.holdfast.node.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.core.agent.KnownBeat;
+import dev.holdfast.core.event.NodeEvent.NodeFenced;
+import dev.holdfast.core.guard.Lapse;
+import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.Lapsed;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.Reply;
+import dev.holdfast.heartbeat.BeatsFile;
+import dev.holdfast.heartbeat.KnownBeats;
+import dev.holdfast.node.disk.JoinAnew;
+import dev.holdfast.schemas.TopicCatalogue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How one incarnation begins and ends. Its threads run, but no lease ends unless a test moves the clocks. */
+@Timeout(120)
+class LifeTest {
+
+    private static final Incarnation FIRST = new Incarnation(1, 1);
+
+    @TempDir
+    private Path folder;
+
+    private TestNode node;
+    private Life life;
+
+    @BeforeEach
+    void connect() throws IOException {
+        node = new TestNode(folder);
+        life = new Life(node.around, TestNode.SETTINGS, node.guard);
+    }
+
+    @AfterEach
+    void close() {
+        life.close();
+    }
+
+    @Test
+    void r1TheIncarnationIsOnDiskAndKnownToTheGuardBeforeItsFirstHeartbeat() throws Exception {
+        List<Object> atBegin = new ArrayList<>();
+        node.guard.onCall = call -> {
+            if (call.equals("begin")) {
+                atBegin.addAll(List.of(node.filed(), node.log.all(Heartbeat.class)));
+            }
+        };
+
+        life.begin();
+
+        assertThat(atBegin).containsExactly(Optional.of(FIRST), List.of());
+        assertThat(node.log.await(Heartbeat.class, any -> true).incarnation()).isEqualTo(FIRST);
+        assertThat(node.guard.present.orders())
+                .containsOnlyKeys(TopicCatalogue.GUEST_COMMANDS.name(), TopicCatalogue.REPLICA_COMMANDS.name());
+    }
+
+    @Test
+    void r1NothingIsFiledUntilTheGuardHasProvenAllEarlierGuestsDead() throws Exception {
+        node.guard.statuses.addAll(List.of(
+                MemoryGuard.status(GuardStatus.State.ARMED, 0), MemoryGuard.status(GuardStatus.State.KILLING, 0),
+                MemoryGuard.status(GuardStatus.State.EXPIRED, 1), MemoryGuard.status(GuardStatus.State.EXPIRED, 0)));
+        List<String> steps = new ArrayList<>();
+        node.guard.onCall = call -> steps.add(call + (node.filed().isPresent() ? ", filed" : ""));
+
+        life.begin();
+
+        assertThat(steps).containsExactly("status", "status", "status", "status", "begin, filed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"boot-1, 3.3", "boot-0, 4.1"})
+    void r1ARestartCountsKUpAndARebootTheBootCounter(String filedIn, String next) throws Exception {
+        node.file(filedIn, new Incarnation(3, 2));
+        node.putHeartbeat("a", new Incarnation(3, 2));
+        node.putHeartbeat("b", new Incarnation(9, 9));
+
+        life.begin();
+
+        assertThat(life.incarnation()).hasToString(next);
+        assertThat(node.filed()).contains(life.incarnation());
+    }
+
+    @Test
+    void r1ANodeThatTheLogKnowsDoesNotBeginWithoutItsIncarnationFile() {
+        node.putHeartbeat("a", new Incarnation(3, 2));
+
+        assertThatThrownBy(life::begin).isInstanceOf(Refused.class).hasMessageContaining("3.2");
+
+        assertThat(node.filed()).isEmpty();
+        assertThat(node.guard.calls).isEmpty();
+    }
+
+    @Test
+    void r1ADamagedIncarnationFileDoesNotCountAsAMissingOne() throws IOException {
+        Files.writeString(folder.resolve("incarnation"), "bootId=boot-1\n");
+
+        assertThatIOException().isThrownBy(life::begin).withMessageContaining("damaged");
+
+        assertThat(node.guard.calls).isEmpty();
+    }
+
+    @Test
+    void r1ANodeDoesNotBeginOnAnotherHeartbeatTopic() throws IOException {
+        life.close();
+        life = new Life(node.around, TestNode.settings(1, "cluster-1", "topic-0", Timing.FAST), node.guard);
+
+        assertThatThrownBy(life::begin).isInstanceOf(Refused.class).hasMessageContaining("topic-0");
+
+        assertThat(node.filed()).isEmpty();
+    }
+
+    @Test
+    void r1ANodeWhoseDiskIsOlderThanTheLogJoinsAnew() throws IOException {
+        node.file(TestNode.BOOT, new Incarnation(3, 1));
+        node.putHeartbeat("a", new Incarnation(3, 2));
+
+        assertThatIOException().isThrownBy(life::begin);
+
+        assertThat(JoinAnew.isPending(folder)).isTrue();
+        assertThat(node.guard.calls).isEmpty();
+    }
+
+    @Test
+    void r1ANodeDoesNotBeginOnALogThatLostItsHeartbeats() throws IOException {
+        node.file(TestNode.BOOT, FIRST);
+        new BeatsFile(folder).write(KnownBeats.NONE.with("a", new KnownBeat(FIRST, 40, 90)));
+
+        assertThatThrownBy(life::begin).isInstanceOf(Refused.class);
+
+        assertThat(JoinAnew.isPending(folder)).isFalse();
+        assertThat(node.guard.calls).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"status, NO_ANSWER", "begin, ALREADY_ARMED"})
+    void r1NoHeartbeatIsSentIfTheGuardRefuses(String call, Refusal refusal) {
+        node.guard.refusals.put(call, refusal);
+
+        assertThatIOException().isThrownBy(life::begin);
+
+        assertThat(node.log.all(Heartbeat.class)).isEmpty();
+    }
+
+    @Test
+    void r2HeartbeatsNameTheGuardsGuestsAndQuoteOnlyOtherNodesOfTheCluster() throws Exception {
+        node.guard.running = Map.of("db", 7L);
+        life.begin();
+
+        node.putHeartbeat("stranger", FIRST);
+        node.putHeartbeat("b", FIRST);
+
+        Heartbeat quoting = node.log.await(Heartbeat.class, beat -> beat.seen().containsKey("b"));
+        assertThat(quoting.seen()).containsOnlyKeys("b");
+        assertThat(quoting.running()).isEqualTo(Map.of("db", 7L));
+    }
+
+    @Test
+    void r3ALapseHasTheGuardKillTheGuestsBeforeItIsWrittenToTheLog() throws Exception {
+        beginAndArm();
+        List<String> steps = new ArrayList<>();
+        node.guard.onCall = call -> steps.add(call + " after " + node.log.all(Lapsed.class).size() + " records");
+
+        node.outliveLease();
+
+        assertThat(life.awaitEnd().reason()).isEqualTo(Lapsed.Reason.LEASE_EXPIRED);
+        assertThat(steps).containsExactly("giveUp after 0 records", "acknowledge after 0 records");
+        assertThat(node.log.all(Lapsed.class)).extracting(Lapsed::reason).containsExactly(Lapsed.Reason.LEASE_EXPIRED);
+    }
+
+    @Test
+    void r5TheExpiryOfTheGuardEndsTheIncarnation() throws Exception {
+        beginAndArm();
+
+        node.guard.listener.expiring(new Reply.Expiring(FIRST, Lapse.NOT_FED, "not fed"));
+
+        assertEnded(Lapsed.Reason.GUARD_EXPIRED);
+    }
+
+    @Test
+    void r5TheLossOfTheGuardEndsTheIncarnation() throws Exception {
+        beginAndArm();
+
+        node.guard.listener.connectionLost("killed");
+
+        assertEnded(Lapsed.Reason.GUARD_LOST);
+    }
+
+    @Test
+    void r7OnlyTheFenceOfThisIncarnationEndsItsLease() throws Exception {
+        node.file(TestNode.BOOT, FIRST);
+        beginAndArm();
+
+        life.fenced(new NodeFenced("a", FIRST, "silent"));
+        assertThat(life.takesGuests()).isTrue();
+
+        life.fenced(new NodeFenced("a", life.incarnation(), "silent"));
+        assertEnded(Lapsed.Reason.LEASE_EXPIRED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({", 1", "NOT_ARMED, 1", "GUESTS_ALIVE, 0", "NO_ANSWER, 0"})
+    void r5AStopIsWrittenAsOrderlyOnlyIfTheGuardIsDisarmed(Refusal disarming, int records) throws Exception {
+        life.begin();
+        if (disarming != null) {
+            node.guard.refusals.put("disarm", disarming);
+        }
+
+        life.stop("asked");
+
+        assertThat(node.guard.calls).endsWith("endGuests", "disarm");
+        assertThat(node.log.all(Lapsed.class)).hasSize(records).allMatch(end -> end.reason() == Lapsed.Reason.STOPPED);
+    }
+
+    @Test
+    void newSettingsAreAppliedOnlyIfTheyAreOfThisCluster() throws Exception {
+        String topicId = TestNode.SETTINGS.heartbeatTopicId();
+        life.begin();
+
+        life.take(TestNode.settings(3, "cluster-2", topicId, Timing.CAREFUL));
+        life.take(TestNode.settings(2, "cluster-1", topicId, Timing.DEFAULT));
+
+        assertThat(node.log.await(Heartbeat.class, beat -> beat.settingsVersion() > 1).lease())
+                .isEqualTo(Timing.DEFAULT.lease());
+    }
+
+    private void beginAndArm() throws Exception {
+        life.begin();
+        node.guard.awaitFeeding();
+        assertThat(life.takesGuests()).isTrue();
+    }
+
+    private void assertEnded(Lapsed.Reason reason) throws InterruptedException {
+        assertThat(life.takesGuests()).isFalse();
+        assertThat(life.awaitEnd().reason()).isEqualTo(reason);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.holdfast.node.agent;
+
+import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.clock.TimeLeft;
+import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.guard.protocol.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/** A guard in memory. It notes the calls that begin and end an incarnation, and accepts what it is not set to refuse. */
+final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
+
+    final List<String> calls = new CopyOnWriteArrayList<>();
+    /** By the name of the call. */
+    final Map<String, Refusal> refusals = new ConcurrentHashMap<>();
+    /** The next answers to {@link #status}. After them nothing is alive. */
+    final Queue<GuardStatus> statuses = new ConcurrentLinkedQueue<>();
+    /** Gets the name of each noted call as it arrives. */
+    volatile Consumer<String> onCall = name -> { };
+    volatile GuardListener listener;
+    volatile PresentIncarnation present;
+    volatile Map<String, Long> running = Map.of();
+    private final Semaphore feedings = new Semaphore(0);
+
+    static GuardStatus status(GuardStatus.State state, int guests) {
+        return new GuardStatus(state, null, Duration.ZERO, Duration.ZERO, guests, true, "");
+    }
+
+    /** Returns after the next feeding, which follows the arming. */
+    void awaitFeeding() throws InterruptedException {
+        feedings.drainPermits();
+        feedings.acquire();
+    }
+
+    @Override
+    public AgentGuard connect(GuardListener connected) {
+        listener = connected;
+        return this;
+    }
+
+    @Override
+    public String kind() {
+        return "process";
+    }
+
+    @Override
+    public Answer<GuardStatus> status() {
+        GuardStatus next = statuses.poll();
+        return answer("status", next == null ? status(GuardStatus.State.UNARMED, 0) : next);
+    }
+
+    @Override
+    public Answer<Reply.Done> begin(PresentIncarnation begun) {
+        present = begun;
+        return answer("begin", new Reply.Done());
+    }
+
+    @Override
+    public Answer<Duration> arm(Incarnation incarnation, TimeLeft lease, Duration wd) {
+        return new Answer.Given<>(wd);
+    }
+
+    @Override
+    public Answer<Duration> feed(Incarnation incarnation, TimeLeft lease, Duration wd) {
+        feedings.release();
+        return new Answer.Given<>(wd);
+    }
+
+    @Override
+    public Answer<Map<String, Long>> running() {
+        return new Answer.Given<>(running);
+    }
+
+    @Override
+    public void giveUp(Incarnation incarnation, String why) {
+        note("giveUp");
+    }
+
+    @Override
+    public void acknowledge(Incarnation expired) {
+        note("acknowledge");
+    }
+
+    @Override
+    public void endGuests(Incarnation incarnation, String why, Duration atMost) {
+        note("endGuests");
+    }
+
+    @Override
+    public Answer<Reply.Done> disarm(Incarnation incarnation) {
+        return answer("disarm", new Reply.Done());
+    }
+
+    @Override
+    public void close() {
+        note("close");
+    }
+
+    private <T> Answer<T> answer(String call, T value) {
+        note(call);
+        Refusal refusal = refusals.get(call);
+        return refusal == null ? new Answer.Given<>(value) : new Answer.Refused<>(refusal, "refused");
+    }
+
+    private void note(String call) {
+        onCall.accept(call);
+        calls.add(call);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.holdfast.node.agent;
+
+import dev.holdfast.core.agent.IncarnationRule.Filed;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.guard.clock.ClockReading;
+import dev.holdfast.guard.clock.LeaseClock;
+import dev.holdfast.guard.clock.WitnessClock;
+import dev.holdfast.heartbeat.IncarnationFile;
+import dev.holdfast.schemas.TopicCatalogue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Node a, with a log and a guard in memory. Its clocks stand still until a test moves them. */
+final class TestNode {
+
+    static final String BOOT = "boot-1";
+    static final ClusterSettings SETTINGS = settings(1, "cluster-1", MemoryLog.TOPIC_ID.toString(), Timing.FAST);
+
+    final MemoryLog log = new MemoryLog();
+    final MemoryGuard guard = new MemoryGuard();
+    final Surroundings around;
+    private final IncarnationFile file;
+    private volatile ClockReading now = new ClockReading(0, 0);
+
+    TestNode(Path folder) {
+        file = new IncarnationFile(folder);
+        around = new Surroundings(
+                new AgentFacts("cluster-1", "a", "127.0.0.1", "machine-1", BOOT, folder, folder, folder, folder, null),
+                log, MemoryLog.DECODER, service -> MemoryLog.ENCODER, LeaseClock.startingNow(() -> now),
+                WitnessClock.startingAt(now, () -> now), now, new GuardWatch(), settings -> { }, () -> null,
+                () -> null, Optional::empty, took -> { });
+    }
+
+    static ClusterSettings settings(long version, String cluster, String topicId, Timing timing) {
+        return new ClusterSettings(
+                version, cluster, topicId, List.of("a", "b", "c"), timing, ClusterSettings.COLD_START_WAIT,
+                ClusterSettings.SUSPECT_ROUNDS, "test", "test");
+    }
+
+    /** Moves the clocks to the end of every lease granted so far. */
+    void outliveLease() {
+        long later = now.rawNanos() + SETTINGS.timing().lease().toNanos();
+        now = new ClockReading(later, later);
+    }
+
+    /** Puts the first heartbeat of that incarnation on the log. */
+    void putHeartbeat(String node, Incarnation incarnation) {
+        log.put(TopicCatalogue.NODE_HEARTBEATS, node, new Heartbeat(
+                node, SETTINGS.heartbeatTopicId(), incarnation, BOOT, 1, Map.of(), 0, -1, Duration.ZERO,
+                Timing.FAST.lease(), Timing.FAST.wd(), "process", 1, Map.of(), null, null));
+    }
+
+    void file(String bootId, Incarnation incarnation) throws IOException {
+        file.write(new Filed(bootId, incarnation));
+    }
+
+    Optional<Incarnation> filed() {
+        try {
+            return file.read().map(Filed::incarnation);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

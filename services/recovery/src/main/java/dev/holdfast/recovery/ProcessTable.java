@@ -1,0 +1,39 @@
+package dev.holdfast.recovery;
+
+import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.guard.protocol.Exit;
+import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.guard.protocol.StartOrder;
+import java.time.Duration;
+import java.util.List;
+
+/** The processes of guests on this node. {@link GuardClient} documents each call. */
+interface ProcessTable {
+
+    Answer<ProcessIdentity> start(StartOrder order);
+
+    Answer<Exit> stop(String guest, long epoch, Duration grace);
+
+    Answer<List<GuestView>> list();
+
+    /** The table that the guard process keeps. */
+    record OfGuard(GuardClient guard) implements ProcessTable {
+
+        @Override
+        public Answer<ProcessIdentity> start(StartOrder order) {
+            return guard.start(order);
+        }
+
+        @Override
+        public Answer<Exit> stop(String guest, long epoch, Duration grace) {
+            return guard.stop(guest, epoch, grace);
+        }
+
+        @Override
+        public Answer<List<GuestView>> list() {
+            return guard.list();
+        }
+    }
+}
