@@ -1,6 +1,7 @@
 package dev.holdfast.heartbeat;
 
 import dev.holdfast.core.agent.Beating;
+import dev.holdfast.core.agent.Feeder;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
@@ -14,7 +15,6 @@ import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.clock.LeaseClock;
-import dev.holdfast.guard.clock.TimeLeft;
 import dev.holdfast.guard.clock.WitnessClock;
 import dev.holdfast.messaging.TopicWriter;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class Heart implements AutoCloseable {
 
     private final Supplier<Optional<Path>> hangingDisk;
     private final Beating beating;
-    private final AtomicBoolean armed = new AtomicBoolean();
+    private final Feeder feeder;
     private final AtomicBoolean over = new AtomicBoolean();
     private final Ticks beats;
     private final Ticks feeds;
@@ -108,6 +108,7 @@ public final class Heart implements AutoCloseable {
         this.beating = new Beating(
                 pulse, timing, new ChainedLease(), new MachineClocks(leaseClock, witnessClock), seen::now, running,
                 pool, host);
+        this.feeder = new Feeder(beating, new FedGuard());
         this.settingsVersion = pulse.settingsVersion();
         this.beats = new Ticks("beat", () -> beating.timing().beat(), this::beat);
         this.feeds = new Ticks("feed", this::feedInterval, this::feed);
@@ -145,7 +146,7 @@ public final class Heart implements AutoCloseable {
 
     /** Whether guests may be started: the lease is held and the guard armed. */
     public boolean mayStartGuests() {
-        return armed.get() && beating.holdsLease();
+        return feeder.mayStartGuests();
     }
 
     /** Whether the lease is held. */
@@ -208,9 +209,9 @@ public final class Heart implements AutoCloseable {
     private boolean isHeldBack() {
         Path now = hangingDisk.get().orElse(null);
         if (now != null && silent == null) {
-            LOG.warn("the disk of {} does not answer: no beats until it does", now);
+            LOG.warn("The disk of {} does not respond. This node sends no heartbeats until it does.", now);
         } else if (now == null && silent != null) {
-            LOG.info("the disk of {} answers again", silent);
+            LOG.info("The disk of {} responds again. Heartbeats resume.", silent);
         }
         silent = now;
         return now != null;
@@ -219,14 +220,14 @@ public final class Heart implements AutoCloseable {
     private void noteSettings(Heartbeat beat) {
         if (beat.settingsVersion() != settingsVersion) {
             settingsVersion = beat.settingsVersion();
-            LOG.info("beats under settings v{} from now on: lease {}, watchdog {}", settingsVersion, beat.lease(), beat.wd());
+            LOG.info("Heartbeats now use settings v{}: lease {}, watchdog {}", settingsVersion, beat.lease(), beat.wd());
         }
     }
 
     /** Runs on the producer's thread. */
     private void onAck(Beating.Beat.Send sent, RecordMetadata metadata, Exception failure) {
         if (failure != null) {
-            LOG.debug("a beat was not acknowledged: {}", failure.toString());
+            LOG.debug("A heartbeat was not acknowledged: {}", failure.toString());
             return;
         }
         beating.acknowledged(sent, metadata.offset());
@@ -244,24 +245,36 @@ public final class Heart implements AutoCloseable {
     }
 
     private void feed(Beating.Feeding.Feed feeding) {
-        TimeLeft left = leaseClock.until(feeding.until());
-        Answer<Duration> answer = armed.get()
-                ? guard.feed(pulse.incarnation(), left, feeding.wd())
-                : guard.arm(pulse.incarnation(), left, feeding.wd());
-        if (!(answer instanceof Answer.Given<Duration> given)) {
-            reportRefusal(answer);
-            return;
-        }
-        beating.fed(feeding);
-        guardEnd = feeding.now().plus(given.value());
-        if (armed.compareAndSet(false, true)) {
+        if (feeder.feed(feeding)) {
             listener.armed();
+        }
+    }
+
+    private final class FedGuard implements Feeder.Guard {
+
+        @Override
+        public boolean arm(Beating.Feeding.Feed feeding) {
+            return isAccepted(feeding, guard.arm(pulse.incarnation(), leaseClock.until(feeding.until()), feeding.wd()));
+        }
+
+        @Override
+        public boolean feed(Beating.Feeding.Feed feeding) {
+            return isAccepted(feeding, guard.feed(pulse.incarnation(), leaseClock.until(feeding.until()), feeding.wd()));
+        }
+
+        private boolean isAccepted(Beating.Feeding.Feed feeding, Answer<Duration> answer) {
+            if (!(answer instanceof Answer.Given<Duration> given)) {
+                reportRefusal(answer);
+                return false;
+            }
+            guardEnd = feeding.now().plus(given.value());
+            return true;
         }
     }
 
     private static void reportRefusal(Answer<Duration> answer) {
         if (answer instanceof Answer.Refused<Duration> refused) {
-            LOG.warn("the guard was not fed: {} ({})", refused.detail(), refused.reason());
+            LOG.warn("Cannot feed the guard's watchdog: {} ({})", refused.detail(), refused.reason());
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.heartbeat;
 
-import dev.holdfast.core.agent.DiskRule;
+import dev.holdfast.core.agent.FilingRule;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.node.Incarnation;
 import java.util.Map;
@@ -34,11 +34,8 @@ public record KnownBeats(Map<String, KnownBeat> byNode) {
 
     /** Whether a node has another incarnation than in those, or has gone on for as long as may pass between two filings. */
     public boolean isNewsAfter(KnownBeats filed) {
-        return byNode.entrySet().stream().anyMatch(each -> filed.of(each.getKey())
-                .map(before -> each.getValue().incarnation().isNewerThan(before.incarnation())
-                        || each.getValue().isNewerThan(before)
-                                && each.getValue().seq() - before.seq() >= DiskRule.BEATS_BETWEEN_FILINGS)
-                .orElse(true));
+        return byNode.entrySet().stream()
+                .anyMatch(each -> FilingRule.isDue(filed.byNode.get(each.getKey()), each.getValue()));
     }
 
     /** One line for each node: {@code name incarnation number offset}. */
@@ -55,7 +52,7 @@ public record KnownBeats(Map<String, KnownBeat> byNode) {
         for (String line : text.lines().toList()) {
             String[] parts = line.split(" ");
             if (parts.length != 4) {
-                throw new IllegalArgumentException("'" + line + "' names no beat");
+                throw new IllegalArgumentException("line '" + line + "' must have four fields: node, incarnation, number, offset");
             }
             beats.put(parts[0], new KnownBeat(
                     Incarnation.parse(parts[1]), Long.parseLong(parts[2]), Long.parseLong(parts[3])));

@@ -1,10 +1,10 @@
 package dev.holdfast.recovery;
 
 import dev.holdfast.core.agent.GuestDuty;
-import dev.holdfast.core.agent.GuestDuty.Stopping;
+import dev.holdfast.core.agent.GuestHost;
+import dev.holdfast.core.agent.GuestRunner;
 import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.agent.StartRule;
-import dev.holdfast.core.agent.StartRule.Verdict;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guard.Refusal;
@@ -27,7 +27,6 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -43,14 +42,6 @@ final class GuestWorker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuestWorker.class);
 
-    /** Refusals of the guard after which it is certain that nothing was started, and that say nothing of the guest. */
-    private static final Set<Refusal> NOT_EVEN_TRIED = Set.of(
-            Refusal.NOT_ARMED, Refusal.EXPIRED, Refusal.OTHER_INCARNATION, Refusal.ALREADY_RUNNING,
-            Refusal.GUARD_ENDING);
-
-    /** Refusals after which it may run or not: the guard's death or expiry will tell, by ending this incarnation. */
-    private static final Set<Refusal> UNKNOWN = Set.of(Refusal.NO_ANSWER, Refusal.CONNECTION_LOST);
-
     /** It is read all the time; only right after the node's start is it behind. */
     private static final Duration LOG_READ_WITHIN = Duration.ofSeconds(10);
 
@@ -62,6 +53,7 @@ final class GuestWorker implements AutoCloseable {
     private final Supplier<Duration> clock;
     private final ExecutorService thread;
     private final GuestDuty duty;
+    private final GuestRunner runner;
     private final VolumeAge age;
 
     private ProbeLoop probing;
@@ -100,25 +92,22 @@ final class GuestWorker implements AutoCloseable {
         this.reports = reports;
         this.clock = clock;
         this.duty = new GuestDuty(guest, node.node(), node.incarnation(), running, clock);
+        this.runner = new GuestRunner(duty, StartRule::judge, new Host());
         this.age = new VolumeAge(node, LOG_READ_WITHIN);
         this.thread = thread;
     }
 
     void onStart(StartGuest order) {
-        thread.execute(() -> start(order));
+        thread.execute(() -> runner.start(order));
     }
 
     void onStop(StopGuest order) {
-        thread.execute(() -> stop(order));
+        thread.execute(() -> runner.stop(order));
     }
 
     /** The node is stopped in an orderly way: stop what runs of the guest. */
     void onNodeStopping(String why) {
-        thread.execute(() -> {
-            if (duty.present() != null) {
-                stop(new StopGuest(guest, duty.present().epoch(), node.node(), node.incarnation(), false, why));
-            }
-        });
+        thread.execute(() -> runner.nodeStopping(why));
     }
 
     /** The guard proved that nothing of the guest is left, without having been asked to stop it. */
@@ -134,79 +123,6 @@ final class GuestWorker implements AutoCloseable {
                 probing.thawed();
             }
         });
-    }
-
-    private void start(StartGuest order) {
-        long floor;
-        try {
-            floor = floors.of(guest);
-        } catch (IOException unreadable) {
-            duty.floorUnknown(order, unreadable.getMessage()).ifPresent(reports);
-            return;
-        }
-        // The guard's deadline is never after the end of the lease: armed means that both hold.
-        boolean armed = node.armed().getAsBoolean();
-        StartRule.Facts facts = duty.facts(floor, armed, armed);
-        switch (StartRule.judge(order, facts)) {
-            case Verdict.Start start -> launch(order);
-            case Verdict.Refuse refuse -> refuse(order, floor, refuse.reason());
-            case Verdict.NotMine notMine -> { }
-            case Verdict.Repeated repeated -> takeOver(order);
-        }
-    }
-
-    /**
-     * The order was read before. If that was another process of this service, which ended, this one goes on with the
-     * guest, or says that nothing of it is left.
-     */
-    private void takeOver(StartGuest order) {
-        if (duty.present() != null) {
-            return;
-        }
-        switch (guard.list()) {
-            case Answer.Given<List<GuestView>> given -> given.value().stream()
-                    .filter(view -> view.guest().equals(guest) && view.epoch() == order.epoch())
-                    .findFirst()
-                    .ifPresentOrElse(
-                            view -> takeOver(order, view),
-                            () -> ended(duty.stopped(order.epoch(), false, "nothing of it runs here any more")));
-            case Answer.Refused<List<GuestView>> refused ->
-                LOG.warn("whether {} runs is not known: {}", guest, refused.detail());
-        }
-    }
-
-    private void takeOver(StartGuest order, GuestView view) {
-        if (view.phase() == GuestView.Phase.RUNNING) {
-            LOG.info("going on with {} under epoch {}", guest, order.epoch());
-            started(order, view.main(), null, null);
-        } else {
-            // On its way to one side or the other: look again.
-            thread.execute(() -> takeOver(order));
-        }
-    }
-
-    private void refuse(StartGuest order, long floor, String reason) {
-        try {
-            if (order.epoch() > floor) {
-                floors.raise(guest, order.epoch());
-            }
-        } catch (IOException notFiled) {
-            LOG.warn("the floor of {} is not raised to {}: {}", guest, order.epoch(), notFiled.getMessage());
-        }
-        reports.accept(duty.refused(order, reason));
-    }
-
-    private void launch(StartGuest order) {
-        // From here on every beat names it; the floor is durable before anything can run (R9).
-        duty.launching(order);
-        try {
-            floors.raise(guest, order.epoch());
-            launchAboveFloor(order);
-        } catch (IOException unprepared) {
-            notStarted(order, true, "nothing was started: " + unprepared.getMessage());
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private void launchAboveFloor(StartGuest order) throws IOException, InterruptedException {
@@ -242,18 +158,18 @@ final class GuestWorker implements AutoCloseable {
         }
         switch (guard.start(start.order())) {
             case Answer.Given<ProcessIdentity> given ->
-                started(order, given.value(), start.likeness(), start.memory());
+                started(order, given.value().pid(), start.likeness(), start.memory());
             case Answer.Refused<ProcessIdentity> refused -> {
                 start.close();
-                refused(order, refused);
+                runner.startRefused(order, refused.reason(), refused.detail());
             }
         }
     }
 
-    private void started(StartGuest order, ProcessIdentity process, Likeness like, InputStream memory) {
+    private void started(StartGuest order, long pid, Likeness like, InputStream memory) {
         program = StartedProgram.of(order, node, memory);
         likeness = like;
-        reports.accept(duty.started(order, process.pid()));
+        reports.accept(duty.started(order, pid));
         PresentProbe probe = new PresentProbe(
                 order.spec(), node.placeholders().apply(order), MachineSockets.of(node.run(), guest),
                 () -> node.known().apply(guest));
@@ -267,16 +183,8 @@ final class GuestWorker implements AutoCloseable {
         try {
             node.volumes().started(guest);
         } catch (IOException notFiled) {
-            LOG.warn("the first start of {} is not noted beside its volume: {}", guest, notFiled.getMessage());
+            LOG.warn("Cannot record the first start of guest {} beside its volume: {}", guest, notFiled.getMessage());
         }
-    }
-
-    private void refused(StartGuest order, Answer.Refused<ProcessIdentity> refused) {
-        if (UNKNOWN.contains(refused.reason())) {
-            LOG.warn("start of {} under epoch {}: {}", guest, order.epoch(), refused.detail());
-            return;
-        }
-        notStarted(order, NOT_EVEN_TRIED.contains(refused.reason()), refused.detail());
     }
 
     private void notStarted(StartGuest order, boolean refused, String reason) {
@@ -305,57 +213,23 @@ final class GuestWorker implements AutoCloseable {
         };
     }
 
-    private void stop(StopGuest order) {
-        switch (duty.stopping(order)) {
-            case Stopping.StopIt(StartGuest present) -> stopIt(order, present);
-            case Stopping.LookFor() -> stopUnknown(order);
-            case Stopping.NotMine() -> { }
-        }
-    }
-
     private void stopIt(StopGuest order, StartGuest present) {
         endProbing();
         boolean takesMemory = program instanceof MachineRun machine
                 && node.moves().save(order, present, likeness, machine, node.known());
         Answer<Exit> ended = program.end(present.spec().stopGrace(), grace -> guard.stop(guest, order.epoch(), grace));
-        boolean dead = ended.isGiven() || ended.refusal().filter(Refusal.NO_SUCH_GUEST::equals).isPresent();
-        if (takesMemory && dead) {
+        Refusal refusal = ended.refusal().orElse(null);
+        if (ended instanceof Answer.Refused<Exit> refused && !GuestRunner.provesDeath(refusal)) {
+            runner.stopAnswered(order, refusal, refused.detail());
+            return;
+        }
+        if (takesMemory) {
             // Before anybody hears that it is: then it is looked for.
             node.moves().saved(guest);
         }
-        switch (ended) {
-            case Answer.Given<Exit> given -> {
-                ended(duty.stopped(order.epoch(), true, order.reason() + ", " + program.ending(given.value())));
-                program.close();
-            }
-            case Answer.Refused<Exit> refused -> {
-                if (refused.reason() == Refusal.NO_SUCH_GUEST) {
-                    ended(duty.stopped(order.epoch(), true, order.reason() + ", " + program.ending(null)));
-                    program.close();
-                } else {
-                    LOG.warn("stop of {} under epoch {}: {}", guest, order.epoch(), refused.detail());
-                    notStopped(order, refused);
-                }
-            }
-        }
-    }
-
-    /** It may still be running. Without the guard the end of this incarnation will tell, and this says nothing. */
-    private void notStopped(StopGuest order, Answer.Refused<Exit> refused) {
-        if (refused.reason() != Refusal.CONNECTION_LOST) {
-            reports.accept(duty.notStopped(order.epoch(), refused.detail()));
-        }
-    }
-
-    private void stopUnknown(StopGuest order) {
-        try {
-            boolean notHere = guard.list() instanceof Answer.Given<List<GuestView>> given
-                    && given.value().stream().noneMatch(view -> view.guest().equals(guest)
-                            && view.epoch() == order.epoch());
-            duty.nothingRuns(order, floors.of(guest), notHere).ifPresent(reports);
-        } catch (IOException unreadable) {
-            LOG.warn("stop of {} under epoch {}: {}", guest, order.epoch(), unreadable.getMessage());
-        }
+        Exit exit = ended instanceof Answer.Given<Exit> given ? given.value() : null;
+        runner.stopAnswered(order, refusal, order.reason() + ", " + program.ending(exit));
+        program.close();
     }
 
     private void ended(long epoch, Exit exit) {
@@ -387,6 +261,95 @@ final class GuestWorker implements AutoCloseable {
         endProbing();
         if (program != null) {
             program.close();
+        }
+    }
+
+    /** This node's disk, guard and log, as the runner uses them. */
+    private final class Host implements GuestHost {
+
+        @Override
+        public long floor() throws FloorFailure {
+            try {
+                return floors.of(guest);
+            } catch (IOException unreadable) {
+                throw new FloorFailure(unreadable);
+            }
+        }
+
+        @Override
+        public void raiseFloor(long epoch) throws FloorFailure {
+            try {
+                floors.raise(guest, epoch);
+            } catch (IOException notFiled) {
+                throw new FloorFailure(notFiled);
+            }
+        }
+
+        @Override
+        public Permit permit() {
+            // The guard's deadline is never after the end of the lease: armed means that both hold.
+            boolean armed = node.armed().getAsBoolean();
+            return new Permit(armed, armed);
+        }
+
+        @Override
+        public Presence find(long epoch) {
+            return switch (guard.list()) {
+                case Answer.Given<List<GuestView>> given -> given.value().stream()
+                        .filter(view -> view.guest().equals(guest) && view.epoch() == epoch)
+                        .findFirst()
+                        .map(Host::presence)
+                        .orElseGet(Presence.Absent::new);
+                case Answer.Refused<List<GuestView>> refused -> new Presence.Unknown(refused.detail());
+            };
+        }
+
+        private static Presence presence(GuestView view) {
+            return view.phase() == GuestView.Phase.RUNNING
+                    ? new Presence.Running(view.main().pid())
+                    : new Presence.Changing();
+        }
+
+        @Override
+        public void start(StartGuest order) {
+            try {
+                launchAboveFloor(order);
+            } catch (IOException unprepared) {
+                runner.unprepared(order, unprepared.getMessage());
+            } catch (InterruptedException closed) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        @Override
+        public void adopt(StartGuest order, long pid) {
+            LOG.info("Taking over running guest {} (epoch {})", guest, order.epoch());
+            started(order, pid, null, null);
+        }
+
+        @Override
+        public void stop(StopGuest order, StartGuest present) {
+            stopIt(order, present);
+        }
+
+        @Override
+        public void file(GuestReport report) {
+            reports.accept(report);
+        }
+
+        @Override
+        public void fileEnd(GuestReport end) {
+            ended(end);
+        }
+
+        @Override
+        public void warn(String message) {
+            LOG.warn("{}", message);
+        }
+
+        @Override
+        public void later(Runnable task) {
+            thread.execute(task);
         }
     }
 }

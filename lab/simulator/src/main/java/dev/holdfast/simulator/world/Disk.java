@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.core.agent.DiskRule;
+import dev.holdfast.core.agent.FilingRule;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.node.Incarnation;
@@ -21,10 +21,7 @@ final class Disk {
 
     /** Files a newer own beat, if it is time to. */
     void file(KnownBeat newest) {
-        boolean isDue = beat == null
-                || !beat.incarnation().equals(newest.incarnation())
-                || newest.seq() - beat.seq() >= DiskRule.BEATS_BETWEEN_FILINGS;
-        beat = isDue ? newest : beat;
+        beat = FilingRule.isDue(beat, newest) ? newest : beat;
     }
 
     /** As it is now, for whoever restores it later. */

@@ -1,7 +1,9 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.agent.GuestDuty;
-import dev.holdfast.core.agent.GuestDuty.Stopping;
+import dev.holdfast.core.agent.GuestHost;
+import dev.holdfast.core.agent.GuestRunner;
+import dev.holdfast.core.agent.StartRule;
 import dev.holdfast.core.agent.StartRule.Verdict;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
@@ -10,19 +12,18 @@ import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.simulator.fault.Fault;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Set;
 
-/** What one life does for one guest, one thing after the other: the product's duty over the simulated guard. */
+/** What one life does for one guest, one thing after the other: the product's runner on a simulated host. */
 final class GuestWork {
 
-    private static final Set<Refusal> NOT_EVEN_TRIED = Set.of(
-            Refusal.NOT_ARMED, Refusal.EXPIRED, Refusal.OTHER_INCARNATION, Refusal.ALREADY_RUNNING,
-            Refusal.GUARD_ENDING);
+    private static final long LOOK_AGAIN = 50 * Chance.MILLI;
+    private static final long PID = 1;
 
     private final Life life;
     private final World world;
     private final String guest;
     private final GuestDuty duty;
+    private final GuestRunner runner;
     private final Deque<Runnable> queue = new ArrayDeque<>();
     private boolean busy;
 
@@ -32,14 +33,15 @@ final class GuestWork {
         this.guest = guest;
         this.duty = new GuestDuty(
                 guest, life.machine.name, life.incarnation(), life.running, life.machine.clock::witness);
+        this.runner = new GuestRunner(duty, this::judge, new Host());
     }
 
     void start(StartGuest order) {
-        take(() -> begin(order));
+        take(() -> runner.start(order));
     }
 
     void stop(StopGuest order) {
-        take(() -> end(order));
+        take(() -> runner.stop(order));
     }
 
     void exited(long epoch) {
@@ -48,11 +50,10 @@ final class GuestWork {
 
     void nodeStops() {
         take(() -> {
-            if (duty.present() != null) {
-                end(new StopGuest(
-                        guest, duty.present().epoch(), life.machine.name, life.incarnation(), false, "node stops"));
-            } else if (!world.parts.oneAfterTheOther() && life.running.contains(guest)) {
+            if (!world.parts.oneAfterTheOther() && duty.present() == null && life.running.contains(guest)) {
                 life.guestReports.file(duty.stopped(life.running.now().get(guest), true, "node stops"));
+            } else {
+                runner.nodeStopping("node stops");
             }
         });
     }
@@ -77,48 +78,32 @@ final class GuestWork {
         goOn();
     }
 
-    private void begin(StartGuest order) {
-        long floor = life.machine.disk.floors.getOrDefault(guest, 0L);
-        switch (world.parts.judgeStart(order, duty.facts(floor, life.holdsLease(), life.mayStartGuests()))) {
-            case Verdict.Start start -> {
-                busy = true;
-                world.rule("R9_ACCEPTED");
-                life.usesLease("accepts a start of " + guest);
-                life.act(Trap.Place.BEFORE_START, () -> launch(order));
-            }
-            case Verdict.Refuse refuse -> {
-                world.rule("R9_REFUSED");
-                if (world.parts.filesStartFloor()) {
-                    life.machine.disk.floors.merge(guest, order.epoch(), Math::max);
-                }
-                life.guestReports.file(duty.refused(order, refuse.reason()));
-            }
-            case Verdict.NotMine notMine -> world.rule("R9_NOT_MINE");
-            case Verdict.Repeated repeated -> world.rule("R9_REPEATED");
-        }
+    private Verdict judge(StartGuest order, StartRule.Facts facts) {
+        Verdict verdict = world.parts.judgeStart(order, facts);
+        world.rule(switch (verdict) {
+            case Verdict.Start _ -> "R9_ACCEPTED";
+            case Verdict.Refuse _ -> "R9_REFUSED";
+            case Verdict.NotMine _ -> "R9_NOT_MINE";
+            case Verdict.Repeated _ -> "R9_REPEATED";
+        });
+        return verdict;
     }
 
     private void launch(StartGuest order) {
-        duty.launching(order);
-        life.in(world.chance.millis(1, 8), () -> {
-            if (world.parts.filesStartFloor()) {
-                life.machine.disk.floors.merge(guest, order.epoch(), Math::max);
-            }
-            String problem = prepareVolume(order);
-            if (problem != null) {
-                boolean nothingThere = !order.newVolume() && life.machine.disk.volume(guest).newest() == null;
-                life.guestReports.file(nothingThere
-                        ? duty.noVolume(order, problem)
-                        : duty.notStarted(order, true, problem));
-                done();
-            } else if (life.machine.guard == null) {
-                // Whether it runs only the end of this incarnation can tell.
-                life.guardLost();
-            } else {
-                life.machine.guard.start(order, life.incarnation(), refusal ->
-                        life.in(world.chance.millis(1, 3), () -> answered(order, refusal)));
-            }
-        });
+        String problem = prepareVolume(order);
+        if (problem != null) {
+            boolean nothingThere = !order.newVolume() && life.machine.disk.volume(guest).newest() == null;
+            life.guestReports.file(nothingThere
+                    ? duty.noVolume(order, problem)
+                    : duty.notStarted(order, true, problem));
+            done();
+        } else if (life.machine.guard == null) {
+            // Whether it runs only the end of this incarnation can tell.
+            life.guardLost();
+        } else {
+            life.machine.guard.start(order, life.incarnation(), refusal ->
+                    life.in(world.chance.millis(1, 3), () -> answered(order, refusal)));
+        }
     }
 
     private String prepareVolume(StartGuest order) {
@@ -135,12 +120,16 @@ final class GuestWork {
 
     private void answered(StartGuest order, Refusal refusal) {
         if (refusal == null) {
-            life.guestReports.file(duty.started(order, 1));
-            probe(order);
+            started(order, PID);
         } else {
-            life.guestReports.file(duty.notStarted(order, NOT_EVEN_TRIED.contains(refusal), refusal.name()));
+            runner.startRefused(order, refusal, refusal.name());
         }
         done();
+    }
+
+    private void started(StartGuest order, long pid) {
+        life.guestReports.file(duty.started(order, pid));
+        probe(order);
     }
 
     private void probe(StartGuest order) {
@@ -169,14 +158,6 @@ final class GuestWork {
                 answering, answering ? "answers" : "silent"));
     }
 
-    private void end(StopGuest order) {
-        switch (duty.stopping(order)) {
-            case Stopping.StopIt(StartGuest present) -> stopIt(order);
-            case Stopping.LookFor() -> lookFor(order);
-            case Stopping.NotMine() -> { }
-        }
-    }
-
     private void stopIt(StopGuest order) {
         if (life.machine.guard == null) {
             life.guardLost();
@@ -184,19 +165,88 @@ final class GuestWork {
         }
         busy = true;
         life.machine.guard.guests().stop(guest, order.epoch(), refusal -> life.in(world.chance.millis(1, 3), () -> {
-            if (refusal == null || refusal == Refusal.NO_SUCH_GUEST) {
-                life.guestReports.file(duty.stopped(order.epoch(), true, order.reason()));
-            } else {
-                life.guestReports.file(duty.notStopped(order.epoch(), refusal.name()));
-            }
+            runner.stopAnswered(order, refusal, GuestRunner.provesDeath(refusal) ? order.reason() : refusal.name());
             done();
         }));
     }
 
-    private void lookFor(StopGuest order) {
-        boolean notHere = life.machine.guard != null && !life.machine.guard.guests().has(guest, order.epoch())
-                || !world.parts.oneAfterTheOther();
-        long floor = life.machine.disk.floors.getOrDefault(guest, 0L);
-        duty.nothingRuns(order, floor, notHere).ifPresent(life.guestReports::file);
+    /** The simulated disk, guard and log. A start takes time here, and the services may stand still or die during it. */
+    private final class Host implements GuestHost {
+
+        @Override
+        public long floor() {
+            return life.machine.disk.floors.getOrDefault(guest, 0L);
+        }
+
+        @Override
+        public void raiseFloor(long epoch) {
+            if (world.parts.filesStartFloor()) {
+                life.machine.disk.floors.put(guest, epoch);
+            }
+        }
+
+        @Override
+        public Permit permit() {
+            return new Permit(life.holdsLease(), life.mayStartGuests());
+        }
+
+        @Override
+        public Presence find(long epoch) {
+            GuardProcess guard = life.machine.guard;
+            if (!world.parts.oneAfterTheOther() || guard != null && !guard.guests().has(guest, epoch)) {
+                return new Presence.Absent();
+            }
+            if (guard == null) {
+                return new Presence.Unknown("the guard is gone");
+            }
+            return guard.guests().runs(guest, epoch) ? new Presence.Running(PID) : new Presence.Changing();
+        }
+
+        @Override
+        public void after(Step step, Runnable next) {
+            switch (step) {
+                case ACCEPTED -> {
+                    busy = true;
+                    life.usesLease("accepts a start of " + guest);
+                    life.act(Trap.Place.BEFORE_START, next);
+                }
+                case ANNOUNCED -> life.in(world.chance.millis(1, 8), next);
+            }
+        }
+
+        @Override
+        public void start(StartGuest order) {
+            launch(order);
+        }
+
+        @Override
+        public void adopt(StartGuest order, long pid) {
+            started(order, pid);
+        }
+
+        @Override
+        public void stop(StopGuest order, StartGuest present) {
+            stopIt(order);
+        }
+
+        @Override
+        public void file(GuestReport report) {
+            life.guestReports.file(report);
+        }
+
+        @Override
+        public void fileEnd(GuestReport end) {
+            life.guestReports.file(end);
+        }
+
+        @Override
+        public void warn(String message) {
+            // A simulated node keeps no log file.
+        }
+
+        @Override
+        public void later(Runnable task) {
+            life.in(LOOK_AGAIN, () -> take(task));
+        }
     }
 }

@@ -1,11 +1,14 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.agent.Beating;
+import dev.holdfast.core.agent.Feeder;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.Pulse;
+import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.agent.SeenBeats;
+import dev.holdfast.core.decide.SettingsRule;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.guard.Watch;
@@ -29,7 +32,6 @@ final class Life extends Services {
 
     private static final long RETRY = 250 * Chance.MILLI;
     private static final long LOOK = 100 * Chance.MILLI;
-    private static final long WELL = 60 * Chance.SECOND;
 
     final RunningGuests running = new RunningGuests();
     final SeenBeats seen = new SeenBeats();
@@ -44,7 +46,7 @@ final class Life extends Services {
     private long settingsVersion;
     private Incarnation incarnation;
     private Beating beating;
-    private boolean armed;
+    private Feeder feeder;
     private boolean stopping;
     private boolean first = true;
     private long begunAt;
@@ -91,7 +93,7 @@ final class Life extends Services {
             machine.guard.reopen();
         }
         if (!machine.isConnected() || !world.log.available()) {
-            in(RETRY, this::readLog);
+            in(RestartPause.NOT_READY.toNanos(), this::readLog);
             return;
         }
         newsFrom = world.log.events.end();
@@ -151,6 +153,7 @@ final class Life extends Services {
         beating = new Beating(
                 pulse, settings.timing(), world.parts.lease(), new Clocks(), this::seenThen, running::now,
                 () -> machine.pool, () -> null);
+        feeder = new Feeder(beating, new FedGuard());
         news.goBack(world.log.events.end() - newsFrom);
         beat();
         in(world.chance.millis(0, 250), this::feed);
@@ -269,22 +272,36 @@ final class Life extends Services {
             guardLost();
             return;
         }
-        Duration deadline = feeding.until().plusNanos(leaseOrigin);
-        if (armed) {
-            Watch.Step step = machine.guard.feed(this, deadline, feeding.wd());
+        feeder.feed(feeding);
+    }
+
+    private final class FedGuard implements Feeder.Guard {
+
+        @Override
+        public boolean arm(Beating.Feeding.Feed feeding) {
+            return machine.guard.arm(Life.this, deadline(feeding), feeding.wd()) instanceof Watch.Step.To;
+        }
+
+        @Override
+        public boolean feed(Beating.Feeding.Feed feeding) {
+            Watch.Step step = machine.guard.feed(Life.this, deadline(feeding), feeding.wd());
             if (step instanceof Watch.Step.To) {
                 usesLease("feeds its guard");
-                beating.fed(feeding);
             }
             if (step instanceof Watch.Step.Denied && !world.parts.lapsesWithGuard()) {
-                armed = false;
+                forgetArming();
             }
-        } else {
-            armed = machine.guard.arm(this, deadline, feeding.wd()) instanceof Watch.Step.To;
-            if (armed) {
-                beating.fed(feeding);
-            }
+            return step instanceof Watch.Step.To;
         }
+
+        private Duration deadline(Beating.Feeding.Feed feeding) {
+            return feeding.until().plusNanos(leaseOrigin);
+        }
+    }
+
+    /** A known mistake: the incarnation outlives its guard's expiry and arms it again. */
+    private void forgetArming() {
+        feeder = new Feeder(beating, new FedGuard());
     }
 
     void usesLease(String what) {
@@ -296,7 +313,7 @@ final class Life extends Services {
             if (world.parts.lapsesWithGuard()) {
                 lapse(Lapsed.Reason.GUARD_EXPIRED, "the guard was not fed in time");
             } else {
-                armed = false;
+                forgetArming();
             }
         });
     }
@@ -308,7 +325,7 @@ final class Life extends Services {
     private void lapse(Lapsed.Reason reason, String detail) {
         if (beating == null) {
             vanish();
-            machine.lifeEnded(this, false);
+            machine.lifeEnded(this, Duration.ZERO);
             return;
         }
         beating.lapse(reason);
@@ -320,9 +337,9 @@ final class Life extends Services {
                 machine.guard.giveUp(incarnation);
             }
             file(reason, detail);
-            boolean wasWell = world.now() - begunAt > WELL;
+            Duration lasted = Duration.ofNanos(world.now() - begunAt);
             vanish();
-            machine.lifeEnded(this, wasWell);
+            machine.lifeEnded(this, lasted);
         });
     }
 
@@ -353,7 +370,11 @@ final class Life extends Services {
     private void readEvents(List<Logged> records) {
         for (Logged record : records) {
             switch (((Published) record.input().body()).event()) {
-                case SettingsApplied(ClusterSettings next) -> beating.offer(next.version(), next.timing());
+                case SettingsApplied(ClusterSettings next) -> {
+                    if (SettingsRule.refusalByNode(settings, next) == null) {
+                        beating.offer(next.version(), next.timing());
+                    }
+                }
                 case NodeFenced fenced when fenced.ends(machine.name, incarnation) -> {
                     world.rule("OWN_FENCE");
                     world.invariants.readOwnFence(machine.name, incarnation);
@@ -372,7 +393,7 @@ final class Life extends Services {
     }
 
     boolean mayStartGuests() {
-        return armed && holdsLease();
+        return !stopping && feeder.mayStartGuests();
     }
 
     void lagsUntil(long time) {
@@ -412,6 +433,6 @@ final class Life extends Services {
         if (machine.guard != null) {
             machine.guard.connectionClosed(ended);
         }
-        machine.lifeEnded(ended, true);
+        machine.lifeStopped(ended);
     }
 }

@@ -1,8 +1,10 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.agent.IncarnationRule;
+import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.simulator.fault.Fault;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -44,7 +46,7 @@ final class Machine {
     long suspendedUntil;
     private int boots;
     private int ids = 1;
-    private long backOff = Chance.SECOND;
+    private RestartPause pause;
 
     // What faults have done to it.
     long slowLogUntil;
@@ -117,7 +119,9 @@ final class Machine {
         bootId = name + "-boot-" + boots;
         suspendedUntil = 0;
         clock = new Clock(world.scheduler, world.someRate(), world.chance.millis(1_000, 9_000));
-        backOff = Chance.SECOND;
+        pause = new RestartPause();
+        // Unlike on a node, the first pause after a boot is 2 s, not 1 s: the times in the scenarios count on it.
+        pause.afterEnd(Duration.ZERO);
         int boot = boots;
         world.in(world.boots.millis(100, 800), () -> {
             if (powered && boots == boot) {
@@ -199,11 +203,18 @@ final class Machine {
     }
 
     /** An incarnation came to its end by itself. */
-    void lifeEnded(Life ended, boolean wasWell) {
+    void lifeEnded(Life ended, Duration lasted) {
         if (life == ended) {
             life = null;
-            backOff = wasWell ? Chance.SECOND : Math.min(2 * backOff, 30 * Chance.SECOND);
-            startLife(backOff);
+            startLife(pause.afterEnd(lasted).toNanos());
+        }
+    }
+
+    /** An incarnation was stopped in an orderly way. The next process starts with the shortest pause. */
+    void lifeStopped(Life ended) {
+        if (life == ended) {
+            pause = new RestartPause();
+            lifeEnded(ended, Duration.ZERO);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.message.ClusterSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,10 +16,6 @@ import org.slf4j.LoggerFactory;
 public final class Agent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
-    private static final Duration NOT_READY = Duration.ofMillis(250);
-    private static final Duration WELL = Duration.ofSeconds(60);
 
     /** Measures and spends the time between two incarnations. */
     interface Timer {
@@ -100,7 +97,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void run() {
-        Duration pause = FIRST_PAUSE;
+        RestartPause pause = new RestartPause();
         while (!stopping) {
             long begun = timer.nanos();
             boolean lived = false;
@@ -109,26 +106,18 @@ public final class Agent implements AutoCloseable {
                 lived = true;
             } catch (Refused person) {
                 refused = person.getMessage();
-                LOG.error("this node does not begin an incarnation: {}", refused);
+                LOG.error("This node cannot join the cluster: {}", refused);
                 return;
             } catch (IOException | RuntimeException failed) {
-                LOG.info("not ready to begin, trying again: {}", failed.toString());
+                LOG.info("Not ready to join the cluster, retrying: {}", failed.toString());
             } catch (InterruptedException closed) {
                 return;
             }
-            boolean wasWell = timer.nanos() - begun > WELL.toNanos();
-            pause = wasWell ? FIRST_PAUSE : pause;
-            // A log that does not answer yet is no lapse: whoever comes back late may be fenced meanwhile.
-            if (!sleep(lived ? pause : NOT_READY)) {
+            Duration lasted = Duration.ofNanos(timer.nanos() - begun);
+            if (!sleep(lived ? pause.afterEnd(lasted) : pause.afterFailedAttempt(lasted))) {
                 return;
             }
-            pause = lived ? longer(pause) : pause;
         }
-    }
-
-    private static Duration longer(Duration pause) {
-        Duration doubled = pause.multipliedBy(2);
-        return doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
     }
 
     private void liveOnce() throws Refused, IOException, InterruptedException {
@@ -141,8 +130,8 @@ public final class Agent implements AutoCloseable {
             }
             String cluster = settings.get().clusterId();
             if (!cluster.equals(around.facts().clusterId())) {
-                throw new Refused("the log is that of cluster " + cluster + ", and this is a node of "
-                        + around.facts().clusterId() + ": the brokers' addresses lead to another cluster");
+                throw new Refused("the brokers belong to cluster " + cluster + ", but this node belongs to cluster "
+                        + around.facts().clusterId() + ". Check the broker addresses.");
             }
             live(settings.get(), news);
         }

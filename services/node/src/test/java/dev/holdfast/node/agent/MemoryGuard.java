@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** A guard in memory. It notes the calls that begin and end an incarnation, and accepts what it is not set to refuse. */
+/** A guard in memory. It notes the calls that begin and end an incarnation, and refuses only what it is set to. */
 final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
 
     final List<String> calls = new CopyOnWriteArrayList<>();
