@@ -63,7 +63,7 @@ public final class BeatFiling implements AutoCloseable {
             filedSeq = own.get().isPresent() ? filed.of(node).map(KnownBeat::seq).orElse(0L) : 0;
         } catch (IOException failed) {
             if (filedSeq != Long.MAX_VALUE) {
-                LOG.warn("which beats are known is not filed, trying again: {}", failed.getMessage());
+                LOG.warn("Cannot save the latest known heartbeats to disk, retrying: {}", failed.getMessage());
                 forget();
             }
         }
@@ -76,7 +76,7 @@ public final class BeatFiling implements AutoCloseable {
             filed = KnownBeats.NONE;
             filedSeq = Long.MAX_VALUE;
         } catch (IOException stuck) {
-            LOG.warn("what was filed before stays: {}", stuck.getMessage());
+            LOG.warn("Cannot delete the outdated file of known heartbeats: {}", stuck.getMessage());
         }
     }
 

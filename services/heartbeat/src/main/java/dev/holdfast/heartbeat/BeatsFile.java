@@ -31,7 +31,7 @@ public final class BeatsFile {
         } catch (NoSuchFileException none) {
             return KnownBeats.NONE;
         } catch (IllegalArgumentException damaged) {
-            LOG.warn("{} is damaged and is written anew: {}", file, damaged.getMessage());
+            LOG.warn("{} is damaged and will be rewritten: {}", file, damaged.getMessage());
             return KnownBeats.NONE;
         }
     }

@@ -36,7 +36,7 @@ final class Ticks {
             tick.run();
         } catch (RuntimeException failed) {
             // A failed tick must not end the ticking: that would be a silent lapse.
-            LOG.warn("a tick of the heart failed, going on", failed);
+            LOG.warn("A periodic heartbeat task failed. It runs again at its next interval.", failed);
         }
         // From when it was due, not from when it is done; what was missed is not made up for.
         long now = System.nanoTime();

@@ -30,7 +30,7 @@ final class AddressCheck {
             }
             return AddressConflict.of(guest.address(), answering, node.nodes().get());
         } catch (IOException cannot) {
-            LOG.warn("{} is not probed: {}", address, cannot.getMessage());
+            LOG.warn("Cannot check whether address {} is already in use: {}", address, cannot.getMessage());
             return Optional.empty();
         }
     }

@@ -105,6 +105,6 @@ public enum Fault {
                 .filter(fault -> fault.id.equals(id))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no fault '" + id
-                        + "'; they are assumed, beyond, or some of " + Arrays.stream(values()).map(Fault::id).toList()));
+                        + "'; use assumed, beyond, or any of " + Arrays.stream(values()).map(Fault::id).toList()));
     }
 }

@@ -121,7 +121,7 @@ public enum Mutation {
                 .filter(mutation -> mutation.id.equals(name))
                 .findFirst()
                 .map(List::of)
-                .orElseThrow(() -> new IllegalArgumentException("no mutation '" + name + "'; they are all, or one of "
+                .orElseThrow(() -> new IllegalArgumentException("no mutation '" + name + "'; use all, or one of "
                         + Arrays.stream(values()).map(Mutation::id).toList()));
     }
 }

@@ -78,7 +78,7 @@ public final class ScenarioReader {
             return;
         }
         if (end != null) {
-            throw new IllegalArgumentException("'" + line.strip() + "' stands behind the end; nothing must");
+            throw new IllegalArgumentException("'" + line.strip() + "' comes after the end of the scenario; remove it");
         } else if (fact.matches() && opened == null) {
             fact(fact.group(1), fact.group(2).strip());
         } else if (line.startsWith("at ") && !nodes.isEmpty()) {
@@ -97,7 +97,7 @@ public final class ScenarioReader {
         } else if (nodes.isEmpty()) {
             prose.add(line.strip());
         } else {
-            throw new IllegalArgumentException("'" + line.strip() + "' is nothing that may stand here; "
+            throw new IllegalArgumentException("'" + line.strip() + "' is not allowed here; "
                     + (opened == null
                             ? "facts are nodes, profile, decision maker, cold start waits, begins, seed and guest,"
                                     + " with two blanks before the value"
@@ -132,7 +132,7 @@ public final class ScenarioReader {
             default -> {
                 CastGuest guest = GuestLine.parse(value, nodes);
                 if (guests.stream().anyMatch(other -> other.name().equals(guest.name()))) {
-                    throw new IllegalArgumentException("guest " + guest.name() + " is there twice; name each once");
+                    throw new IllegalArgumentException("guest " + guest.name() + " is declared twice; name each guest once");
                 }
                 guests.add(guest);
             }

@@ -76,7 +76,7 @@ class ScenarioReaderTest {
         "at 1 m  end             | at 5 s  end         | line 18: time is 5 s; it must not be before the command above, at 12.5 s",
         "at 1 m  end             | # no end            | story.txt: there is no end; the last line must be like 'at 60 s  end'",
         "+1.9 s                  | +1.95 s             | line 13: an expected line is '+1.95 s  a is suspect'; it must be like",
-        "nothing happens         | something           | line 17: 'something' is nothing that may stand here",
+        "nothing happens         | something           | line 17: 'something' is not allowed here",
     })
     void aMistakeNamesFileLineFieldAndValueAndWhatItMustBe(String right, String wrong, String message) {
         assertThatThrownBy(() -> read(STORY.replace(right, wrong)))

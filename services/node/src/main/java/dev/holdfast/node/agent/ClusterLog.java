@@ -86,7 +86,7 @@ public final class ClusterLog {
             consumer.seek(partition, beat.offset());
             List<Received> found = new TopicReader(consumer, decoder).poll(SILENCE_IS_NO_ANSWER);
             if (found.isEmpty()) {
-                throw new TimeoutException("beat " + beat.seq() + " of " + node + " could not be read");
+                throw new TimeoutException("cannot read heartbeat " + beat.seq() + " of node " + node + " from the log");
             }
             return found.getFirst() instanceof Received.Message message && !isThat(message.body(), node, beat);
         }

@@ -84,7 +84,7 @@ public final class Follower implements AutoCloseable {
             try (GuardClient guard = GuardClient.connect(run, role, connection)) {
                 connection.follow(guard);
             } catch (IOException | RuntimeException notYet) {
-                LOG.debug("{} does not reach the guard, trying again: {}", role, notYet.toString());
+                LOG.debug("Service {} cannot reach the guard, retrying: {}", role, notYet.toString());
             } catch (InterruptedException closed) {
                 return;
             }
@@ -141,12 +141,12 @@ public final class Follower implements AutoCloseable {
 
         private void workFor(PresentIncarnation incarnation) throws InterruptedException {
             try (Work begun = service.begin(incarnation, guard)) {
-                LOG.info("{} works for incarnation {}", role, incarnation.incarnation());
+                LOG.info("Service {} started for incarnation {}", role, incarnation.incarnation());
                 work = begun;
                 working = true;
                 awaitOther(incarnation);
             } catch (IOException | RuntimeException notYet) {
-                LOG.info("{} cannot work for incarnation {} yet, trying again: {}", role, incarnation.incarnation(),
+                LOG.info("Service {} cannot start for incarnation {} yet, retrying: {}", role, incarnation.incarnation(),
                         notYet.toString());
                 Thread.sleep(AGAIN);
             } finally {

@@ -20,7 +20,7 @@ public final class GuardWatch {
                     }
                 }
                 case Answer.Refused<GuardStatus> refused ->
-                    throw new IOException("the guard does not say what is alive: " + refused.detail());
+                    throw new IOException("cannot get the status of the guard: " + refused.detail());
             }
             Thread.sleep(LOOK);
         }

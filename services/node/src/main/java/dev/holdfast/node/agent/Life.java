@@ -84,8 +84,8 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     void begin() throws Refused, IOException, InterruptedException {
         String topicId = around.log().topicId(TopicCatalogue.NODE_HEARTBEATS);
         if (!topicId.equals(settings.heartbeatTopicId())) {
-            throw new Refused("the heartbeat topic is " + topicId + ", the cluster was made with "
-                    + settings.heartbeatTopicId() + ": this is another log");
+            throw new Refused("the heartbeat topic has id " + topicId + ", but the cluster was created with id "
+                    + settings.heartbeatTopicId() + ". Check the broker addresses, and whether the topic was recreated.");
         }
         around.nodes().accept(settings);
         incarnation = nextIncarnation();
@@ -96,7 +96,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         Map<String, Long> orders = around.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
         if (guard.begin(new PresentIncarnation(incarnation, around.clockOrigin(), orders))
                 instanceof Answer.Refused<Reply.Done> refused) {
-            throw new IOException("the guard does not take incarnation " + incarnation + ": " + refused.detail());
+            throw new IOException("the guard refused incarnation " + incarnation + ": " + refused.detail());
         }
         beatLog.follow();
         filing = new BeatFiling(
@@ -140,7 +140,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
             case NodePast.Verdict.Wait wait -> throw new Refused(wait.why());
             case NodePast.Verdict.DiskWentBack back -> {
                 JoinAnew.order(facts.machine(), back.why());
-                throw new IOException("the disk of this node went back: " + back.why());
+                throw new IOException("the disk of this node is an older image: " + back.why());
             }
         }
     }
@@ -172,7 +172,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
             beatLog.watch(next);
             heart.take(next);
         } else {
-            LOG.warn("settings v{} are not taken on: {}", next.version(), refusal);
+            LOG.warn("This node does not apply settings v{}: {}", next.version(), refusal);
         }
     }
 
@@ -239,7 +239,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
             file(new Lapsed(
                     around.facts().node(), incarnation, Lapsed.Reason.STOPPED, around.witnessClock().now(), why));
         } else {
-            LOG.warn("the end of {} is no orderly one, and the log will find it: {}", incarnation, disarmed);
+            LOG.warn("Incarnation {} did not stop cleanly, because the guard was not disarmed: {}", incarnation, disarmed);
         }
         end.complete(new End(Lapsed.Reason.STOPPED, why));
     }
@@ -249,7 +249,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         try {
             beatWriter().send(lapsed.node(), lapsed).get(FILING.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException | RuntimeException failed) {
-            LOG.info("the end of {} could not be filed: {}", incarnation, failed.toString());
+            LOG.info("Cannot write the end of incarnation {} to the heartbeat log: {}", incarnation, failed.toString());
         }
     }
 
