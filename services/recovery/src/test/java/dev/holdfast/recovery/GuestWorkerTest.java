@@ -104,7 +104,7 @@ class GuestWorkerTest {
 
         start(EPOCH);
 
-        assertRefused("the floor cannot be read");
+        assertRefused("the epoch floor cannot be read");
     }
 
     @Test

@@ -76,7 +76,7 @@ class AgentTest {
         for (int k = 1; k <= 9; k++) {
             awaitIncarnation(k);
             timer.nanos += ofSeconds(k == 8 ? 61 : 60).toNanos();
-            node.guard.listener.connectionLost("killed");
+            fence(k);
             seconds.add(timer.pauses.take().toSeconds());
             timer.resume.release();
         }
@@ -97,7 +97,7 @@ class AgentTest {
         node.guard.refusals.clear();
         timer.resume.release();
         awaitIncarnation(1);
-        node.guard.listener.connectionLost("killed");
+        fence(1);
         assertThat(timer.pauses.take()).isEqualTo(ofSeconds(1));
     }
 
@@ -126,17 +126,15 @@ class AgentTest {
 
     @Test
     void r7AFenceThatIsDecidedWhileTheIncarnationBeginsIsNotMissed() throws Exception {
-        NodeFenced fence = new NodeFenced("a", new Incarnation(1, 1), "silent for 11 s");
         node.guard.onCall = call -> {
             if (call.equals("begin")) {
-                node.log.put(TopicCatalogue.CLUSTER_EVENTS, fence.entity(), new Decision(
-                        1, new Cause(Rule.R6_SILENCE, new Position("node.heartbeats", 7), 7, List.of()), fence));
+                fence(1);
             }
         };
 
         startWith(TestNode.SETTINGS);
 
-        assertThat(node.log.await(Lapsed.class, any -> true).detail()).contains(fence.proof());
+        assertThat(node.log.await(Lapsed.class, any -> true).detail()).contains("silent for 11 s");
     }
 
     @Test
@@ -163,6 +161,13 @@ class AgentTest {
 
     private void put(ClusterSettings settings) {
         node.log.put(TopicCatalogue.CLUSTER_SETTINGS, "settings", settings);
+    }
+
+    /** The agent reads it only once that incarnation has fully begun. */
+    private void fence(int k) {
+        NodeFenced fence = new NodeFenced("a", new Incarnation(1, k), "silent for 11 s");
+        Cause cause = new Cause(Rule.R6_SILENCE, new Position("node.heartbeats", 7), 7, List.of());
+        node.log.put(TopicCatalogue.CLUSTER_EVENTS, fence.entity(), new Decision(k, cause, fence));
     }
 
     private Heartbeat awaitIncarnation(int k) throws InterruptedException {
