@@ -39,7 +39,7 @@ final class FoundBranches {
                         .forEach(aside -> tell(guest, aside));
             }
         } catch (IOException | RuntimeException unreadable) {
-            LOG.warn("not every branch that is kept here could be looked at: {}", unreadable.toString());
+            LOG.warn("cannot read all divergent branches on this node: {}", unreadable.toString());
         }
     }
 }

@@ -135,7 +135,7 @@ final class LastIncrement {
     }
 
     private void notTaken(ReplicateFinal order, String why) {
-        failed(order, "no whole snapshot of the stopped volume could be taken: " + why, 1);
+        failed(order, "no complete snapshot of the stopped volume could be taken: " + why, 1);
     }
 
     private void failed(ReplicateFinal order, String reason, int attempts) {

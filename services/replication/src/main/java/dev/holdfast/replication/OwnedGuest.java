@@ -277,7 +277,7 @@ final class OwnedGuest implements AutoCloseable {
     synchronized void replicateNow(String command) {
         boolean over = closed || ended;
         if (over || asked.size() >= MOST_ASKED) {
-            dropped(Duration.ZERO, over ? "it does not run here any more" : "too many were asked for", command);
+            dropped(Duration.ZERO, over ? "it does not run here any more" : "too many snapshots were requested", command);
             return;
         }
         asked.add(command);

@@ -107,7 +107,7 @@ final class QemuCopying implements RunningDisks.Copying {
                 tell(isConcluded(job) ? "job-dismiss" : "job-cancel", id);
             }
             if (System.nanoTime() > end) {
-                throw new IOException("QEMU does not end an earlier copy of the disks");
+                throw new IOException("QEMU has not finished an earlier copy of the disks");
             }
             LockSupport.parkNanos(LOOK.toNanos());
         }
@@ -194,7 +194,7 @@ final class QemuCopying implements RunningDisks.Copying {
         while (true) {
             List<QemuMessage> jobs = jobs();
             if (jobs.size() < backups.size()) {
-                throw new IOException("somebody ended the copy of the disks");
+                throw new IOException("the copy of the disks was cancelled from outside");
             }
             for (QemuMessage job : jobs) {
                 if (job.text("error").isPresent()) {
@@ -214,7 +214,7 @@ final class QemuCopying implements RunningDisks.Copying {
                 progress = jobs.toString();
                 moved = System.nanoTime();
             } else if (System.nanoTime() - moved > LONGEST_STALL.toNanos()) {
-                throw new IOException("the copy of the disks has stood still for " + LONGEST_STALL.toSeconds() + " s");
+                throw new IOException("the copy of the disks has made no progress for " + LONGEST_STALL.toSeconds() + " s");
             }
             LockSupport.parkNanos(look);
             look = Math.min(look * 2, LAZIEST_LOOK.toNanos());

@@ -254,7 +254,7 @@ public final class ReplicationService implements AutoCloseable {
             try {
                 work.run();
             } catch (RuntimeException failed) {
-                LOG.error("not carried out: {}", order.summary(), failed);
+                LOG.error("command failed: {}", order.summary(), failed);
             }
         });
     }
@@ -273,7 +273,7 @@ public final class ReplicationService implements AutoCloseable {
         try {
             sender.begins(start);
         } catch (IOException unreadable) {
-            LOG.warn("what {} went back to at its start is not known: {}", start.guest(), unreadable.getMessage());
+            LOG.warn("cannot tell which snapshot {} started from: {}", start.guest(), unreadable.getMessage());
         }
         OwnedGuest now = new OwnedGuest(
                 start, owner, new GuardedRun(start, guard, placeholders), driver, clock, reports::file,

@@ -49,7 +49,7 @@ public final class RoutedMemory implements LastMemory {
     public Optional<String> refusal(String node, MemoryFolder.Label label, long bytes) {
         return incarnations.apply(node)
                 .map(known -> sender.ask(routes.apply(node), offer(label, node, known, "", bytes)))
-                .orElseGet(() -> Optional.of(node + " has not beaten since this node began"));
+                .orElseGet(() -> Optional.of(node + " has sent no heartbeat since this node started"));
     }
 
     @Override

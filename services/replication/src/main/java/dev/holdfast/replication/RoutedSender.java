@@ -63,7 +63,7 @@ public final class RoutedSender implements SnapshotSender {
     public Sent send(String guest, Snapshot snapshot, String target, Consumer<Progress> progress) {
         Optional<Incarnation> known = incarnations.apply(target);
         if (known.isEmpty()) {
-            return new Sent.Failed(target + " has not beaten since this node began");
+            return new Sent.Failed(target + " has sent no heartbeat since this node started");
         }
         try {
             Hello hello = new Hello(

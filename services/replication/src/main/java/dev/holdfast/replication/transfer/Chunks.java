@@ -133,7 +133,7 @@ final class Chunks {
                 left = in.readInt();
             } while (left == STILL_HERE);
             if (left < 0 || left > MAX) {
-                throw new Wire.Garbage("a chunk of " + left + " bytes, allowed are " + MAX);
+                throw new Wire.Garbage("a chunk of " + left + " bytes, the limit is " + MAX);
             }
             ended = left == 0;
             if (ended) {

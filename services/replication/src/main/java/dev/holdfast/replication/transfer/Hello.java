@@ -34,7 +34,7 @@ public record Hello(
     public Hello {
         bases = List.copyOf(bases);
         if (bases.size() > MAX_BASES) {
-            throw new IllegalArgumentException(bases.size() + " bases, allowed are " + MAX_BASES);
+            throw new IllegalArgumentException(bases.size() + " bases, the limit is " + MAX_BASES);
         }
     }
 

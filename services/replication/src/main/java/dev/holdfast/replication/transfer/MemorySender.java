@@ -67,7 +67,7 @@ public record MemorySender(Duration connectLimit, Duration stallLimit) {
                     yield rest.say(out, in, watch);
                 }
                 case Answer.Refuse refuse -> Optional.of(refuse.refusal().detail());
-                default -> Optional.of("an answer that is neither yes nor no");
+                default -> Optional.of("the target sent an unexpected answer");
             };
         } catch (IOException failed) {
             return Optional.of(target.name() + ": " + failed.getMessage());

@@ -64,7 +64,7 @@ final class Receiver {
                 return;
             }
             if (config.admission().isStranger(connection)) {
-                refuse(watch, Refusal.Reason.GARBAGE, "copies are taken only over TLS, from the replication of a node");
+                refuse(watch, Refusal.Reason.GARBAGE, "replicas are accepted only over TLS, from a node's replication service");
                 return;
             }
             greet(in, watch);
@@ -112,7 +112,7 @@ final class Receiver {
     private void receive(MemoryOffer offer, DataInputStream in, StallWatch watch) throws IOException {
         Hello hello = offer.hello();
         Optional<Refusal> refusal = memories.isEmpty()
-                ? Optional.of(new Refusal(Refusal.Reason.OTHER_HOST, "this node takes no memories"))
+                ? Optional.of(new Refusal(Refusal.Reason.OTHER_HOST, "this node does not accept saved memory"))
                 : memories.get().refusal(offer).or(() -> offer.isQuestion() ? Optional.empty() : admit(hello));
         if (refusal.isPresent()) {
             refuse(watch, refusal.get().reason(), refusal.get().detail());

@@ -123,7 +123,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
                 // Either closed, or one connection was gone before it was taken.
             } catch (IOException e) {
                 events.accept(new ReceiveEvent.Refused(
-                        "nobody", new Refusal(Refusal.Reason.IO, "no connection can be taken: " + e.getMessage())));
+                        "nobody", new Refusal(Refusal.Reason.IO, "cannot accept a connection: " + e.getMessage())));
                 LockSupport.parkNanos(OUT_OF_FILES_PAUSE.toNanos());
             }
         }

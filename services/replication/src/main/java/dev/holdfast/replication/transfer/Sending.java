@@ -126,7 +126,7 @@ final class Sending {
             case Answer.Failed failed -> notStored(failed);
             case Answer.Refuse refuse -> new SendOutcome.Refused(refuse.refusal());
             case Answer.Accept accept -> throw new Wire.Garbage("a second accept");
-            case Answer.Working working -> throw new Wire.Garbage("working is no last answer");
+            case Answer.Working working -> throw new Wire.Garbage("the target's last answer was 'working'");
         };
     }
 

@@ -76,7 +76,7 @@ final class Wire {
             return switch (type) {
                 case 'H' -> hello(fields, true);
                 case 'M' -> new MemoryOffer(hello(fields, false), text(fields), fields.readLong());
-                default -> throw new Garbage("the first frame is no hello");
+                default -> throw new Garbage("the first frame is not a hello");
             };
         } catch (Garbage e) {
             throw e;
@@ -171,7 +171,7 @@ final class Wire {
         }
         int length = in.readInt();
         if (length < 1 || length > MAX_FRAME) {
-            throw new Garbage("a frame of " + length + " bytes, allowed are 1 to " + MAX_FRAME);
+            throw new Garbage("a frame of " + length + " bytes, must be 1 to " + MAX_FRAME);
         }
         byte[] payload = new byte[length];
         in.readFully(payload);
@@ -197,7 +197,7 @@ final class Wire {
     private static String text(DataInputStream in) throws IOException {
         int length = in.readUnsignedShort();
         if (length > MAX_TEXT) {
-            throw new Garbage("a text of " + length + " bytes, allowed are " + MAX_TEXT);
+            throw new Garbage("a text of " + length + " bytes, the limit is " + MAX_TEXT);
         }
         byte[] bytes = new byte[length];
         in.readFully(bytes);
@@ -207,7 +207,7 @@ final class Wire {
     private static List<String> texts(DataInputStream in) throws IOException {
         int count = in.readUnsignedShort();
         if (count > Hello.MAX_BASES) {
-            throw new Garbage(count + " bases, allowed are " + Hello.MAX_BASES);
+            throw new Garbage(count + " bases, the limit is " + Hello.MAX_BASES);
         }
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < count; i++) {

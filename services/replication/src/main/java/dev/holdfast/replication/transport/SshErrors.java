@@ -48,7 +48,7 @@ final class SshErrors {
         String sentence = "";
         if (said.contains("has changed and you have requested")) {
             sentence = "the machine's host key is not the one known for " + route.alias() + " in "
-                    + settings.knownHosts() + "; if it was replaced by you, replace its line: ";
+                    + settings.knownHosts() + "; if you replaced the key, update its line: ";
         } else if (said.contains(HOST_REFUSED)) {
             sentence = "no host key of " + route.alias() + " is in " + settings.knownHosts()
                     + "; add the line that 'node ssh-key' prints there: ";
@@ -59,7 +59,7 @@ final class SshErrors {
             sentence = "the line of this node's key in authorized_keys there does not permit " + route.targetText()
                     + ", or sshd_config there forbids it (AllowTcpForwarding, DisableForwarding, PermitOpen): ";
         } else if (said.contains("open failed: connect failed")) {
-            sentence = "sshd lets us in, but nothing listens at " + route.targetText() + " there; is the node on, "
+            sentence = "sshd lets us in, but nothing listens at " + route.targetText() + " there; check that the node runs "
                     + "with transport ssh: ";
         }
         return sentence + said;

@@ -85,7 +85,7 @@ final class DiskCopies implements AutoCloseable {
         for (String path : names.keySet()) {
             LiveFile file = tree.files().get(path);
             if (file == null) {
-                throw new IOException("the disk '" + Names.readable(path) + "' is no file with one name in the volume");
+                throw new IOException("the disk '" + Names.readable(path) + "' must be a file in the volume, without hard links");
             }
             OptionalLong written = reference.file(path).filter(earlier -> earlier.size() == file.size()).isPresent()
                     ? machine.written(names.get(path))

@@ -70,7 +70,7 @@ final class DiskImage {
     static Map<Integer, Change> written(Scratch image, long size, BlockHashes earlier) throws IOException {
         ByteBuffer header = read(image, 0, HEADER);
         if (header.getInt(0) != MAGIC || header.getInt(20) != CLUSTER_BITS || header.getLong(24) != sectors(size)) {
-            throw new IOException("QEMU's copy of a disk is not what it was made as");
+            throw new IOException("QEMU's copy of a disk has an unexpected format");
         }
         int tables = Math.ceilDiv(Blocks.count(size), ENTRIES);
         ByteBuffer places = read(image, header.getLong(40), tables * Long.BYTES);

@@ -39,7 +39,7 @@ final class EntryRules {
                 case Directory directory -> directories.add(path);
                 case RegularFile file when form == Form.COMPLETE -> files.add(path);
                 case HardLink link when !files.contains(link.file()) -> throw invalid(
-                        path, "it is a link to '" + Names.readable(link.file()) + "', which is no file named before it");
+                        path, "it is a link to '" + Names.readable(link.file()) + "', which is not a file listed before it");
                 default -> { }
             }
         }
@@ -59,12 +59,12 @@ final class EntryRules {
     /** Why a file of that path cannot be in a snapshot; empty if it can. */
     static Optional<String> whyUnsuitable(Form form, String path) {
         if (path.length() > MAX_PATH) {
-            return Optional.of("a path of " + path.length() + " bytes, allowed are " + MAX_PATH);
+            return Optional.of("a path of " + path.length() + " bytes, the limit is " + MAX_PATH);
         }
         for (String name : path.split("/", -1)) {
             boolean wrong = name.isEmpty() || name.equals(".") || name.equals("..") || name.indexOf('\0') >= 0;
             if (wrong || name.length() > MAX_NAME) {
-                return Optional.of("'" + Names.readable(name) + "' is not a name of a file");
+                return Optional.of("'" + Names.readable(name) + "' is not a valid file name");
             }
         }
         return form == Form.PLAIN && !Names.isPlainText(path)

@@ -57,16 +57,16 @@ final class IncrementFormat {
         DataInputStream in = new DataInputStream(stream);
         try {
             if (in.readLong() != MAGIC) {
-                throw new InvalidManifest("stream: it does not begin as an increment does");
+                throw new InvalidManifest("stream: it does not start with the header of an increment");
             }
             int idLength = in.readUnsignedShort();
             if (idLength > MAX_ID) {
-                throw new InvalidManifest("stream: a base id of " + idLength + " bytes, allowed are " + MAX_ID);
+                throw new InvalidManifest("stream: a base id of " + idLength + " bytes, the limit is " + MAX_ID);
             }
             String base = new String(exactly(in, idLength), StandardCharsets.US_ASCII);
             int length = in.readInt();
             if (length < 0 || length > ManifestFormat.MAX_BYTES) {
-                throw new InvalidManifest("stream: a manifest of " + length + " bytes, allowed are "
+                throw new InvalidManifest("stream: a manifest of " + length + " bytes, the limit is "
                         + ManifestFormat.MAX_BYTES);
             }
             return new Head(

@@ -194,7 +194,7 @@ final class ManifestFormat {
     private static List<Entry> entries(Form form, DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 1 || count > MAX_ENTRIES) {
-            throw new InvalidManifest("manifest: " + count + " entries, allowed are 1 to " + MAX_ENTRIES);
+            throw new InvalidManifest("manifest: " + count + " entries, must be 1 to " + MAX_ENTRIES);
         }
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -260,7 +260,7 @@ final class ManifestFormat {
             int length = in.readInt();
             if (length < 0 || length > MAX_VALUE) {
                 throw new InvalidManifest(
-                        "manifest: an attribute of " + length + " bytes, allowed are " + MAX_VALUE);
+                        "manifest: an attribute of " + length + " bytes, the limit is " + MAX_VALUE);
             }
             extended.put(name, Names.of(exactly(in, length)));
         }
@@ -285,7 +285,7 @@ final class ManifestFormat {
     private static String text(DataInputStream in) throws IOException {
         int length = in.readUnsignedShort();
         if (length > MAX_TEXT) {
-            throw new InvalidManifest("manifest: a text of " + length + " bytes, allowed are " + MAX_TEXT);
+            throw new InvalidManifest("manifest: a text of " + length + " bytes, the limit is " + MAX_TEXT);
         }
         return Names.of(exactly(in, length));
     }

@@ -7,6 +7,6 @@ import java.time.Duration;
 public final class PauseTooLong extends IOException {
 
     PauseTooLong(Duration limit) {
-        super("the guest would have stood still for more than " + limit.toMillis() + " ms");
+        super("the guest would have been paused for more than " + limit.toMillis() + " ms");
     }
 }

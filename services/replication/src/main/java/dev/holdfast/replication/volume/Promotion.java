@@ -98,7 +98,7 @@ public final class Promotion {
         if (VolumeRule.tooOld(newest.get().snapshot(), command.minimum().orElse(null))) {
             return refused(
                     Reason.TOO_OLD,
-                    "newest here is " + newest.get().snapshot() + ", wanted is " + command.minimum().get());
+                    "the newest snapshot here is " + newest.get().snapshot() + ", needed is " + command.minimum().get());
         }
         steps.reached(Steps.Step.REPLICA_CHOSEN);
         return replaceLive(command, newest.get());
@@ -111,7 +111,7 @@ public final class Promotion {
                 ? new Outcome.Promoted(command.epoch(), promoted.get(), Optional.empty())
                 : refused(
                         Reason.EPOCH_NOT_HIGHER,
-                        "epoch " + command.epoch() + " was promoted here before, from a snapshot that is gone since");
+                        "epoch " + command.epoch() + " was promoted here before, from a snapshot that no longer exists");
     }
 
     private Outcome replaceLive(Command command, StoredSnapshot snapshot) throws IOException {

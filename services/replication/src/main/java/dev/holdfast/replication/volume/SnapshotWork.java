@@ -261,7 +261,7 @@ final class SnapshotWork {
             }
             if (!captured.unstable().isEmpty()) {
                 throw new PauseFailed(
-                        Reason.PAUSE_BROKEN, readable(captured.unstable()) + " changed while the guest should have stood still");
+                        Reason.PAUSE_BROKEN, readable(captured.unstable()) + " changed while the guest should have been paused");
             }
             return captured;
         } finally {

@@ -21,7 +21,7 @@ record Child(String path, String guid) {
     Child {
         new DatasetName("volume/" + path);
         if (!GUID.matcher(guid).matches()) {
-            throw new IllegalArgumentException("'" + guid + "' is no GUID of a snapshot");
+            throw new IllegalArgumentException("'" + guid + "' is not a snapshot GUID");
         }
     }
 

@@ -81,7 +81,7 @@ final class ForeignSnapshots {
             LOG.info("{} is kept as a branch: {}", base.dataset(), failed.getMessage());
             return false;
         }
-        LOG.warn("destroyed what another tool had taken of {} since {}; nothing had been written: {}",
+        LOG.warn("destroyed another tool's snapshots of {} taken after {}; they held no changes: {}",
                 base.dataset(), base.name(), String.join(", ", namesAfter(base)));
         return true;
     }

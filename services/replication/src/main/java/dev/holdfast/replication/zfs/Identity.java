@@ -25,7 +25,7 @@ record Identity(long epoch, long sequence, Duration takenAt, String owner, Incar
     static Identity decode(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no identity of a snapshot");
+            throw new IllegalArgumentException("'" + text + "' is not a snapshot identity");
         }
         return new Identity(
                 Long.parseLong(matcher.group(1)),

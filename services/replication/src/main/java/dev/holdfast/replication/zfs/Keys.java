@@ -107,7 +107,7 @@ final class Keys {
         return key.location()
                 .orElseThrow(() -> new IOException(
                         dataset.name() + " is encrypted and this node does not know where its key is: 'zfs set " + LOCATION
-                                + "=file:///PATH " + container + "' tells it, 'zfs load-key -n -L file:///PATH "
-                                + dataset.name() + "' tries the key"));
+                                + "=file:///PATH " + container + "' sets the location, 'zfs load-key -n -L file:///PATH "
+                                + dataset.name() + "' tests the key"));
     }
 }

@@ -47,7 +47,7 @@ final class Remedy {
                 .anyMatch(failed::says);
         return needsWholeCopy
                 ? "; 'zfs rename " + container + "/" + GuestDatasets.REPLICA + " " + pool() + "/" + before()
-                        + "' on the receiving node puts the old copy out of the way, and the next one comes whole"
+                        + "' on the receiving node moves the old replica aside; the next transfer is a full one"
                 : "";
     }
 

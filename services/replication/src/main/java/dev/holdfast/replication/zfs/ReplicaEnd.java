@@ -33,7 +33,7 @@ final class ReplicaEnd {
             for (StreamHead.Part part : children.reversed()) {
                 if (!isIn(ending, part)) {
                     return Optional.of("snapshot " + part.base().orElseThrow() + " of the child " + part.child().path()
-                            + " is no part of snapshot " + base.guid() + " here");
+                            + " is not part of snapshot " + base.guid() + " here");
                 }
                 if (part.base().isEmpty()) {
                     datasets.clearChild(ending, part.child().path());

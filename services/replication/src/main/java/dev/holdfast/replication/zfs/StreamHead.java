@@ -69,12 +69,12 @@ record StreamHead(
             Child child = new Child(in.readUTF(), in.readUTF());
             String base = in.readUTF();
             if (!base.isEmpty() && !GUID.matcher(base).matches()) {
-                throw new Invalid("its head is damaged");
+                throw new Invalid("its header is damaged");
             }
             parts.add(new Part(child, Optional.of(base).filter(id -> !id.isEmpty())));
         }
         if (parts.isEmpty() || Child.encode(parts.stream().map(Part::child).toList()).length() > Child.MAX_TEXT) {
-            throw new Invalid("its head names no children, or too many");
+            throw new Invalid("its header names no children, or too many");
         }
         return parts;
     }
@@ -87,7 +87,7 @@ record StreamHead(
         DataInputStream in = new DataInputStream(stream);
         try {
             if (in.readLong() != MAGIC) {
-                throw new Invalid("it does not begin as an increment of ZFS does");
+                throw new Invalid("it does not start with the header of a ZFS increment");
             }
             int kind = in.readUnsignedByte();
             String guest = in.readUTF();
@@ -99,7 +99,7 @@ record StreamHead(
                     && (base.isEmpty() || GUID.matcher(base).matches())
                     && GUID.matcher(guid).matches();
             if (!valid) {
-                throw new Invalid("its head is damaged");
+                throw new Invalid("its header is damaged");
             }
             return new StreamHead(
                     Kind.values()[kind], guest, Optional.of(base).filter(id -> !id.isEmpty()), guid,

@@ -236,7 +236,7 @@ public final class ZfsDriver implements VolumeDriver {
         if (base.isPresent()) {
             from = state.bases(wanted).stream().filter(known -> known.guid().equals(base.get())).findFirst();
             if (from.isEmpty()) {
-                throw new IOException("nothing is here of snapshot " + base.get() + " that an increment to "
+                throw new IOException("no snapshot or bookmark of " + base.get() + " is here that an increment to "
                         + wanted.fullName() + " could build on");
             }
         }

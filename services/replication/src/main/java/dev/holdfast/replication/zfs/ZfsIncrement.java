@@ -90,7 +90,7 @@ final class ZfsIncrement implements Increment {
         List<String> flags = new ArrayList<>();
         if (encrypted) {
             if (!can.rawSend()) {
-                throw new IOException("an encrypted dataset leaves this node only raw, which this ZFS cannot send");
+                throw new IOException("an encrypted dataset must be sent raw, and this ZFS version cannot do that");
             }
             flags.add("-w");
             return flags;

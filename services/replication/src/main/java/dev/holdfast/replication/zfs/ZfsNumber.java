@@ -22,7 +22,7 @@ final class ZfsNumber {
         }
         Matcher found = FORM.matcher(text);
         if (!found.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no number that ZFS writes");
+            throw new IllegalArgumentException("'" + text + "' is not a valid ZFS number");
         }
         int power = found.group(2).isEmpty() ? 0 : LETTERS.indexOf(found.group(2)) + 1;
         return new BigDecimal(found.group(1)).multiply(BigDecimal.valueOf(1024).pow(power)).longValue();

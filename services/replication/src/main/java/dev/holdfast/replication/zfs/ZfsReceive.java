@@ -87,7 +87,7 @@ final class ZfsReceive {
         try {
             Tidying.abortPartial(datasets, datasets.state());
         } catch (IOException left) {
-            LOG.warn("what was received of {} before its pool was full is still there: {}", datasets.guest, left.getMessage());
+            LOG.warn("cannot remove the partial transfer of {} from the full pool: {}", datasets.guest, left.getMessage());
         }
     }
 
@@ -143,7 +143,7 @@ final class ZfsReceive {
         boolean expected = ReceiveIntent.of(state).filter(ReceiveIntent.of(head)::equals).isPresent();
         Optional<Dataset> partial = Tidying.partial(state);
         if (!expected || partial.isEmpty()) {
-            return new Failed(Reason.NO_BASE, "nothing is here that snapshot " + head.guid() + " could be the rest of");
+            return new Failed(Reason.NO_BASE, "there is no partial transfer of snapshot " + head.guid() + " to resume");
         }
         boolean full = partial.get().name().equals(datasets.named(GuestDatasets.INCOMING));
         try {
@@ -258,7 +258,7 @@ final class ZfsReceive {
                 if (!guid.equals(expected.getValue())) {
                     return new Failed(
                             Reason.INVALID,
-                            "the stream brought snapshot " + guid + " where its head says " + expected.getValue());
+                            "the stream brought snapshot " + guid + " but its header says " + expected.getValue());
                 }
             }
             encrypted = state.part(part).map(state::tree).orElse(List.of()).stream().anyMatch(Dataset::isEncrypted);
@@ -308,7 +308,7 @@ final class ZfsReceive {
             datasets.forkReplica(renamed, renamed.find(base.guid()).orElseThrow(() -> failed));
             return new Failed(
                     Reason.CHANGED,
-                    "the replica was changed by somebody since " + base.stored().snapshot() + ", which is kept aside as "
+                    "the replica was changed outside Holdfast since " + base.stored().snapshot() + ", which is kept aside as "
                             + aside.name() + "; " + failed.getMessage());
         } finally {
             datasets.lock.unlock();

@@ -131,8 +131,8 @@ final class ZfsSnapshot {
         return Child.encode(named).length() <= Child.MAX_TEXT
                 ? Optional.empty()
                 : Optional.of(live.name() + " has " + named.size() + " child datasets, whose names take more than the "
-                        + Child.MAX_TEXT + " characters that can be filed with a snapshot: give some shorter names, or"
-                        + " a guest of their own");
+                        + Child.MAX_TEXT + " characters that a snapshot can store: shorten some names, or"
+                        + " move some to another guest");
     }
 
     private void destroyAll(GuestState state, Dataset live, String name) throws IOException {

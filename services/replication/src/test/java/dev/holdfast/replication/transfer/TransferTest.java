@@ -449,7 +449,7 @@ class TransferTest {
         MemoryFolder there = new MemoryFolder(folder.resolve("b/memories"));
         MemorySender sender = new MemorySender(LONG, LONG);
 
-        assertThat(sender.ask(address(serve(target, LONG)), offer("", "host"))).contains("this node takes no memories");
+        assertThat(sender.ask(address(serve(target, LONG)), offer("", "host"))).contains("this node does not accept saved memory");
         ReplicaServer other = serve(target, "b", LONG, Optional.of(new MemoryTaker(there, () -> "other")));
         assertThat(sender.ask(address(other), offer("", "host")))
                 .contains("this node has another QEMU, kernel or processor");

@@ -177,7 +177,7 @@ class CompleteCopyTest {
 
         Taken taken = (Taken) owner.trySnapshot(1, 1);
 
-        assertThat(taken.leftOut()).startsWith("not copied: 'ddd").endsWith("deep-down' (a path of 4005 bytes, allowed are 4000)");
+        assertThat(taken.leftOut()).startsWith("not copied: 'ddd").endsWith("deep-down' (a path of 4005 bytes, the limit is 4000)");
         assertThat(taken.snapshot().files()).hasValue(1);
     }
 
