@@ -21,8 +21,14 @@ public enum Carrier {
     DOWN,
     RETURNED;
 
-    /** Enough for the other nodes to look at their own interfaces and to send a heartbeat, in every profile. */
-    private static final Duration DOWN_AFTER = Duration.ofMillis(1_200);
+    /** Time between two looks at the interfaces. A node sends a heartbeat at once when it finds a carrier lost. */
+    public static final Duration LOOK = Duration.ofMillis(100);
+
+    /** Enough for the other nodes to look at their own interfaces and to send a heartbeat. */
+    public static final Duration DOWN_AFTER = LOOK.multipliedBy(2);
+
+    /** Longer, because a virtual machine that moves without need may have to boot. */
+    public static final Duration BRIDGE_DOWN_AFTER = Duration.ofMillis(1_200);
 
     private static final Duration UP_AFTER = Duration.ofSeconds(10);
 
@@ -34,11 +40,12 @@ public enum Carrier {
      * The state after a look at the interface.
      *
      * @param lasted how long this state has lasted
+     * @param downAfter how long this interface may be without a carrier before guests leave it
      */
-    public Carrier next(boolean present, Duration lasted) {
+    public Carrier next(boolean present, Duration lasted, Duration downAfter) {
         return switch (this) {
             case UP -> present ? UP : DROPPED;
-            case DROPPED -> present ? RETURNED : lasted.compareTo(DOWN_AFTER) >= 0 ? DOWN : DROPPED;
+            case DROPPED -> present ? RETURNED : lasted.compareTo(downAfter) >= 0 ? DOWN : DROPPED;
             case DOWN -> present ? RETURNED : DOWN;
             case RETURNED -> !present ? DROPPED : lasted.compareTo(UP_AFTER) >= 0 ? UP : RETURNED;
         };

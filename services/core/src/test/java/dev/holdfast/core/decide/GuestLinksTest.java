@@ -134,12 +134,12 @@ class GuestLinksTest {
 
     @Test
     void aCarrierCountsAsDownOrUpOnlyAfterItHasLasted() {
-        assertThat(Carrier.UP.next(false, Duration.ofDays(1))).isEqualTo(Carrier.DROPPED);
-        assertThat(Carrier.DROPPED.next(false, Duration.ofMillis(1_199))).isEqualTo(Carrier.DROPPED);
-        assertThat(Carrier.DROPPED.next(false, Duration.ofMillis(1_200))).isEqualTo(Carrier.DOWN);
-        assertThat(Carrier.DOWN.next(true, Duration.ofDays(1))).isEqualTo(Carrier.RETURNED);
-        assertThat(Carrier.RETURNED.next(true, Duration.ofSeconds(9))).isEqualTo(Carrier.RETURNED);
-        assertThat(Carrier.RETURNED.next(true, Duration.ofSeconds(10))).isEqualTo(Carrier.UP);
+        assertThat(Carrier.UP.next(false, Duration.ofDays(1), Carrier.BRIDGE_DOWN_AFTER)).isEqualTo(Carrier.DROPPED);
+        assertThat(Carrier.DROPPED.next(false, Duration.ofMillis(1_199), Carrier.BRIDGE_DOWN_AFTER)).isEqualTo(Carrier.DROPPED);
+        assertThat(Carrier.DROPPED.next(false, Duration.ofMillis(1_200), Carrier.BRIDGE_DOWN_AFTER)).isEqualTo(Carrier.DOWN);
+        assertThat(Carrier.DOWN.next(true, Duration.ofDays(1), Carrier.BRIDGE_DOWN_AFTER)).isEqualTo(Carrier.RETURNED);
+        assertThat(Carrier.RETURNED.next(true, Duration.ofSeconds(9), Carrier.BRIDGE_DOWN_AFTER)).isEqualTo(Carrier.RETURNED);
+        assertThat(Carrier.RETURNED.next(true, Duration.ofSeconds(10), Carrier.BRIDGE_DOWN_AFTER)).isEqualTo(Carrier.UP);
     }
 
     private void link(Carrier carrier, String... nodes) {

@@ -41,6 +41,11 @@ final class HostWatch implements AutoCloseable {
         return found == null ? null : found.with(interfaces.newest());
     }
 
+    /** @param action runs when an interface has lost its carrier; it must not block */
+    void onCarrierLoss(Runnable action) {
+        interfaces.onLoss(action);
+    }
+
     private void watch() {
         try {
             while (!Thread.currentThread().isInterrupted()) {

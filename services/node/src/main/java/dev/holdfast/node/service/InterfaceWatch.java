@@ -4,10 +4,10 @@ import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.guard.network.InterfaceList;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,14 +15,12 @@ import org.slf4j.LoggerFactory;
 final class InterfaceWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InterfaceWatch.class);
-    private static final Duration EVERY = Duration.ofMillis(200);
 
     private final Thread thread = Thread.ofPlatform().daemon().name("interface-watch").unstarted(this::watch);
+    private final CarrierHistory history = new CarrierHistory(InterfaceWatch::isBridge);
     private volatile List<HostInterface> newest = List.of();
-    private Map<List<String>, Seen> seen = Map.of();
+    private volatile Runnable onLoss = () -> { };
     private boolean failing;
-
-    private record Seen(Carrier carrier, Duration since) {}
 
     /** Takes the first look before it returns, so that the first heartbeat has it. */
     InterfaceWatch() {
@@ -35,10 +33,15 @@ final class InterfaceWatch implements AutoCloseable {
         return newest;
     }
 
+    /** @param action runs in the watching thread when a carrier is lost, after {@link #newest} says so */
+    void onLoss(Runnable action) {
+        onLoss = action;
+    }
+
     private void watch() {
         try {
             while (true) {
-                Thread.sleep(EVERY);
+                Thread.sleep(Carrier.LOOK);
                 look();
             }
         } catch (InterruptedException closed) {
@@ -48,13 +51,12 @@ final class InterfaceWatch implements AutoCloseable {
 
     private void look() {
         try {
-            List<HostInterface> found = InterfaceList.read();
-            Duration now = Duration.ofNanos(System.nanoTime());
-            Map<List<String>, Seen> next = new HashMap<>();
-            found.forEach(each -> next.put(each.names(), after(each, now)));
-            seen = next;
-            newest = found.stream().map(each -> each.with(next.get(each.names()).carrier())).toList();
+            CarrierHistory.Look look = history.next(InterfaceList.read(), Duration.ofNanos(System.nanoTime()));
+            newest = look.interfaces();
             failing = false;
+            if (look.isUrgent()) {
+                onLoss.run();
+            }
         } catch (IOException | RuntimeException failed) {
             if (!failing) {
                 LOG.warn("the interfaces of this machine cannot be read: {}", failed.toString());
@@ -64,14 +66,9 @@ final class InterfaceWatch implements AutoCloseable {
         }
     }
 
-    private Seen after(HostInterface found, Duration now) {
-        Seen before = seen.getOrDefault(found.names(), new Seen(found.carrier(), now));
-        Carrier carrier = before.carrier().next(found.carrier().isPresent(), now.minus(before.since()));
-        if (carrier == before.carrier()) {
-            return before;
-        }
-        LOG.info("interface={} carrier={}", found.names().getFirst(), carrier);
-        return new Seen(carrier, now);
+    /** The kernel gives each bridge a folder of that name. */
+    private static boolean isBridge(HostInterface found) {
+        return Files.isDirectory(Path.of("/sys/class/net", found.names().getFirst(), "bridge"));
     }
 
     @Override
