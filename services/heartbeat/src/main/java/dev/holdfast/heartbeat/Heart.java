@@ -133,6 +133,11 @@ public final class Heart implements AutoCloseable {
         feeds.begin();
     }
 
+    /** Sends the next beat now instead of when it is due. It is a beat like any other. Does not block. */
+    public void beatEarly() {
+        beats.early();
+    }
+
     /** Newer settings are in force: taken on while guests run, as soon as that is safe. */
     public void take(ClusterSettings settings) {
         beating.offer(settings.version(), settings.timing());

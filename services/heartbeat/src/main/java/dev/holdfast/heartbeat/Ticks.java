@@ -2,6 +2,7 @@ package dev.holdfast.heartbeat;
 
 import java.time.Duration;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,8 @@ final class Ticks {
     private final Supplier<Duration> interval;
     private final Runnable tick;
     private long due;
+    /** Used by the timer's thread alone. */
+    private Future<?> next;
 
     Ticks(String name, Supplier<Duration> interval, Runnable tick) {
         this.timer = Executors.newSingleThreadScheduledExecutor(
@@ -31,6 +34,20 @@ final class Ticks {
         timer.execute(this::run);
     }
 
+    /** Has the next tick now; the following ones count from it. */
+    void early() {
+        try {
+            timer.execute(() -> {
+                if (next != null && next.cancel(false)) {
+                    due = System.nanoTime();
+                    run();
+                }
+            });
+        } catch (RejectedExecutionException ended) {
+            LOG.debug("no more ticks");
+        }
+    }
+
     private void run() {
         try {
             tick.run();
@@ -42,7 +59,7 @@ final class Ticks {
         long now = System.nanoTime();
         due = Math.max(due + interval.get().toNanos(), now);
         try {
-            timer.schedule(this::run, due - now, TimeUnit.NANOSECONDS);
+            next = timer.schedule(this::run, due - now, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ended) {
             LOG.debug("no more ticks");
         }

@@ -75,6 +75,14 @@ public final class Agent implements AutoCloseable {
         return present != null && present.takesGuests();
     }
 
+    /** Sends the next heartbeat now, if an incarnation lives. Does not block. */
+    public void beatEarly() {
+        Life present = life;
+        if (present != null) {
+            present.beatEarly();
+        }
+    }
+
     /** What is left of the lease; zero between two incarnations. Takes no lock. */
     public Duration leaseMargin() {
         Life present = life;

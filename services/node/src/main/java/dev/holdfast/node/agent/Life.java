@@ -193,6 +193,10 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         return heart != null && heart.mayStartGuests();
     }
 
+    void beatEarly() {
+        heart.beatEarly();
+    }
+
     /** What is left of the lease; zero if nothing is. Takes no lock. */
     Duration leaseMargin() {
         return heart == null ? Duration.ZERO : heart.leaseMargin();

@@ -227,9 +227,11 @@ final class NodeBeans {
             HostWatch host,
             NodeDisks disks,
             Tally tally) {
-        return new Agent(new Surroundings(
+        Agent agent = new Agent(new Surroundings(
                 facts, clients, decoder, encoders.byService(), leaseClock, witnessClock, clockOrigin,
                 new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged));
+        host.onCarrierLoss(agent::beatEarly);
+        return agent;
     }
 
     @Bean(preDestroy = "close")
