@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,13 +18,18 @@ final class Reloaded<T> {
 
     private final List<Path> files;
     private final Supplier<T> read;
+    private final BinaryOperator<T> succession;
     private List<FileTime> writtenAt;
     private T present;
 
-    /** @param read throws if the files cannot be used; so does this at the first time */
-    Reloaded(List<Path> files, Supplier<T> read) {
+    /**
+     * @param read throws if the files cannot be used; so does this at the first time
+     * @param succession from what was in force and what was read, what is in force now
+     */
+    Reloaded(List<Path> files, Supplier<T> read, BinaryOperator<T> succession) {
         this.files = List.copyOf(files);
         this.read = read;
+        this.succession = succession;
         this.writtenAt = times();
         this.present = read.get();
     }
@@ -33,7 +39,7 @@ final class Reloaded<T> {
         if (!now.equals(writtenAt)) {
             writtenAt = now;
             try {
-                present = read.get();
+                present = succession.apply(present, read.get());
                 LOG.info("certificates were read anew from {}", files);
             } catch (RuntimeException unusable) {
                 LOG.error("certificates in {} cannot be used, the previous ones stay in use: {}", files, unusable.toString());

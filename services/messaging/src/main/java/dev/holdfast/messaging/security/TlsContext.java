@@ -4,12 +4,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -54,7 +59,7 @@ record TlsContext(SSLContext context, KeyStore own, KeyStore authorities, Naming
         }
         return SHARED.computeIfAbsent(
                 new Use(files, betweenPeers, String.valueOf(settings.get(CLIENT_AUTH))),
-                _ -> new Reloaded<>(files, () -> read(settings, AccessList.beside(authority), betweenPeers)));
+                _ -> new Reloaded<>(files, () -> read(settings, AccessList.beside(authority), betweenPeers), TlsContext::then));
     }
 
     /**
@@ -74,6 +79,30 @@ record TlsContext(SSLContext context, KeyStore own, KeyStore authorities, Naming
         } catch (GeneralSecurityException | IOException unusable) {
             throw new KafkaException("the certificates cannot be used: " + unusable.getMessage(), unusable);
         }
+    }
+
+    /**
+     * Keeps the sessions if certificates and refusals are as before, as when a user was added. Without them each new connection
+     * costs a whole handshake, and on a busy machine all of those together delay heartbeats.
+     */
+    TlsContext then(TlsContext next) {
+        boolean isSame = list.revoked().equals(next.list.revoked())
+                && list.shutOut().equals(next.list.shutOut())
+                && certificatesIn(own).equals(certificatesIn(next.own))
+                && certificatesIn(authorities).equals(certificatesIn(next.authorities));
+        return isSame ? new TlsContext(context, own, authorities, trust, next.list) : next;
+    }
+
+    private static Set<Certificate> certificatesIn(KeyStore store) {
+        Set<Certificate> found = new HashSet<>();
+        try {
+            for (String alias : store == null ? List.<String>of() : Collections.list(store.aliases())) {
+                found.addAll(store.isKeyEntry(alias) ? List.of(store.getCertificateChain(alias)) : List.of(store.getCertificate(alias)));
+            }
+        } catch (KeyStoreException unloaded) {
+            throw new KafkaException("the certificates cannot be used: " + unloaded.getMessage(), unloaded);
+        }
+        return found;
     }
 
     /** Whether the chain, in its order, leads to an authority that is trusted. Dates do not count. */
