@@ -3,6 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +34,8 @@ class NetworksIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** A link that returned counts as steady after 10 s. */
     private static final Duration STEADY = Duration.ofSeconds(11);
-    /** A look, the 1.2 s that a carrier may be away, and a heartbeat. */
-    private static final double SECONDS_TO_NOTICE = 2;
+    /** A look, and the time that a carrier may be away. */
+    private static final double SECONDS_TO_NOTICE = Carrier.LOOK.plus(Carrier.DOWN_AFTER).toMillis() / 1000.0;
 
     private LabMachines machines;
     private CountingGuest guest;

@@ -109,6 +109,22 @@ public final class BringUp {
         }
     }
 
+    /**
+     * As {@link #await} for all nodes, of a cluster that has its records and starts with access control for the first time.
+     *
+     * @param meanwhile runs once the nodes have their rights, before the log is asked whether they have joined
+     */
+    public void awaitSecured(Runnable meanwhile, Duration within) {
+        long end = begun + within.toNanos();
+        try (ClusterAccess access = site.access()) {
+            awaitBrokers(access, site.config().voters().size() / 2 + 1, new int[] {0}, end);
+            grantRights(access, end);
+            meanwhile.run();
+            awaitJoined(access, site.config().nodes(), end);
+            Attempt.patiently(new AccessLog(access, site.folder(), site.config(), this::say)::read);
+        }
+    }
+
     /** @throws Failure if fewer voters than that can start */
     private void requireVoters(int wanted) {
         List<String> failing = failedStarts.look();

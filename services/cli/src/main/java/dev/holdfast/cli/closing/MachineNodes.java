@@ -124,7 +124,10 @@ public final class MachineNodes implements Nodes {
 
     @Override
     public void await(ClusterConfig secured, Duration within) {
-        new BringUp(secured, folder, lobby::say).run(within);
+        BringUp bringUp = new BringUp(secured, folder, lobby::say);
+        StartingNodes starting = new StartingNodes(secured, within);
+        starting.awaitBrokers();
+        bringUp.awaitSecured(starting::awaitLeases, within);
     }
 
     private List<Member> members() {

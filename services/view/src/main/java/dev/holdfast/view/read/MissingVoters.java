@@ -32,7 +32,8 @@ public record MissingVoters(int voters, List<String> names, String are) {
         return answers(address, Ports.CONTROLLER) || answers(address, Ports.HTTP);
     }
 
-    private static boolean answers(String address, int port) {
+    /** Whether something takes a connection there within half a second. */
+    public static boolean answers(String address, int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, port), ANSWERS_WITHIN_MS);
             return true;
