@@ -19,7 +19,8 @@ final class Distribution {
     private static final File ARCHIVE = new File("target", "nodes.jsa").getAbsoluteFile();
 
     /** For nodes that use the archive, or write it if there is none. */
-    static final List<String> NODE_OPTIONS = List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + ARCHIVE);
+    static final List<String> NODE_OPTIONS =
+            List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + ARCHIVE);
 
     private Distribution() {}
 

@@ -34,7 +34,10 @@ class FirstDemoIT {
         FirstRelease old = FirstRelease.built();
         SharedMachines.end();
         Files.createDirectories(folder);
-        Command.run(0, folder, List.of("dpkg-deb", "-x", LabMachines.PACKAGE.toAbsolutePath().toString(), "package"));
+        Command.run(
+                0,
+                folder,
+                List.of("dpkg-deb", "-x", LabMachines.PACKAGE.toAbsolutePath().toString(), "package"));
         try {
             old.holdfast(ExitCode.OK, data, "demo", "--keep", "--profile", "fast");
             long rows = awaitRows();
@@ -54,15 +57,21 @@ class FirstDemoIT {
 
     private String installed(int expected, String... arguments) throws IOException, InterruptedException {
         List<String> holdfast = DemoRun.holdfast(folder.resolve("package/usr/lib/holdfast/lib"), arguments);
-        return Command.run(expected, folder, Stream.concat(holdfast.stream(), Stream.of("--data", data.toString())).toList());
+        return Command.run(
+                expected,
+                folder,
+                Stream.concat(holdfast.stream(), Stream.of("--data", data.toString()))
+                        .toList());
     }
 
     private long awaitRows() {
         long[] rows = {-1};
-        assertThat(Waiting.until(() -> {
-                    rows[0] = rows();
-                    return rows[0] >= 0;
-                }, PATIENCE))
+        assertThat(Waiting.until(
+                        () -> {
+                            rows[0] = rows();
+                            return rows[0] >= 0;
+                        },
+                        PATIENCE))
                 .as("the database answers")
                 .isTrue();
         return rows[0];

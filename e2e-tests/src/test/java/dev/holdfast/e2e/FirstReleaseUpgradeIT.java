@@ -114,7 +114,7 @@ class FirstReleaseUpgradeIT {
         }
     }
 
-    /** As docs/operations.md says. */
+    /** As docs/upgrades.md says. */
     private void upgrade(String node) {
         cluster.awaitReplicated();
         cluster.holdfast(ExitCode.OK, "node", "stop", node);

@@ -9,6 +9,8 @@ import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,6 +122,37 @@ class ProvenPastIT {
             // User and password are both "shop", and follow each other.
             assertThat(values).anyMatch(value -> value.contains("(masked)1")).noneMatch(value -> value.contains("\bshop\2\bshop"));
         }
+    }
+
+    @Test
+    @Order(2)
+    void aSupportBundleHasAllItsPartsAndItsJournalReplays() throws IOException {
+        Path bundle = cluster.folder().resolve("support.zip");
+        Path journal = cluster.folder().resolve("bundled.journal");
+
+        assertThat(cluster.json(ExitCode.OK, "support", bundle.toString()).getLast().get("missing")).isEmpty();
+
+        try (FileSystem files = FileSystems.newFileSystem(bundle)) {
+            for (String name : List.of("status.txt", "doctor.txt", "settings.txt", "replicas.txt", "events.txt", "a/logs/node.log")) {
+                assertThat(Files.size(files.getPath(name))).as(name).isPositive();
+            }
+            assertThat(Files.readString(files.getPath("guests", cluster.database() + ".yaml"))).contains("password: (masked)");
+            Files.copy(files.getPath("cluster.journal"), journal);
+        }
+        cluster.holdfast(ExitCode.OK, "replay", "--file", journal.toString());
+    }
+
+    @Test
+    @Order(3)
+    void whyReceiptAndTimelineFindTheirPartOfTheJournalByTheEvents() {
+        String fenced = fencings().getLast().get("entity").asText();
+
+        assertThat(List.of(
+                        cluster.holdfast(ExitCode.OK, "why", fenced),
+                        cluster.holdfast(ExitCode.OK, "why", cluster.database()),
+                        cluster.holdfast(ExitCode.OK, "receipt", cluster.database()),
+                        cluster.holdfast(ExitCode.OK, "timeline")))
+                .allSatisfy(said -> assertThat(said).isNotBlank().doesNotContain("Reading the whole journal"));
     }
 
     @Test

@@ -104,7 +104,7 @@ class RollingUpgradeIT {
         }
     }
 
-    /** As docs/operations.md says. */
+    /** As docs/upgrades.md says. */
     private static void upgrade(TestCluster cluster, NextRelease next, String node) throws Exception {
         cluster.awaitReplicated();
         assertThat(cluster.ask(new OperatorCommand.ShutdownNode(node, ShutdownPolicy.MIGRATE, true)).accepted())

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines whose replication goes through sshd: set up as operations.md says, with one sshd for the three of them. */
+/** Machines whose replication goes through sshd: set up as the manual says, with one sshd for the three of them. */
 class SshMachinesIT extends OwnMachines {
 
     private static final Path SSHD = Path.of("/usr/sbin/sshd");

@@ -30,8 +30,7 @@ class RoomsTest {
 
         assertThat(matches(main, "dev[./]holdfast[./](lab|simulator)\\b")).isEmpty();
         assertThat(dependencies(module)).noneMatch(each -> each.module().equals("lab"));
-        assertThat(dependencies(module))
-                .noneMatch(each -> each.module().equals("simulator") && !each.isForTests());
+        assertThat(dependencies(module)).noneMatch(each -> each.module().equals("simulator") && !each.isForTests());
     }
 
     /** The schemas come with the encoding. */

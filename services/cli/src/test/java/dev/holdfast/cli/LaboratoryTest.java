@@ -14,16 +14,21 @@ import picocli.CommandLine;
 class LaboratoryTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "demo", "bench", "simulate", "scenario", "conformance",
-        "demo --keep --secure",
-        "demo --data /tmp/demo --duration 10s",
-        "bench failover --runs 3 -o json",
-        "bench failover --out figures.jsonl",
-        "simulate --seeds=100 -v",
-        "scenario run a.txt b.txt",
-        "conformance -- -folder",
-    })
+    @ValueSource(
+            strings = {
+                "demo",
+                "bench",
+                "simulate",
+                "scenario",
+                "conformance",
+                "demo --keep --secure",
+                "demo --data /tmp/demo --duration 10s",
+                "bench failover --runs 3 -o json",
+                "bench failover --out figures.jsonl",
+                "simulate --seeds=100 -v",
+                "scenario run a.txt b.txt",
+                "conformance -- -folder",
+            })
     void eachCommandNamesThePackageToInstall(String arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -33,7 +38,8 @@ class LaboratoryTest {
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments.split(" "));
 
-        assertThat(err.toString()).contains("holdfast-lab", "apt install", arguments.split(" ")[0]);
+        assertThat(err.toString())
+                .contains("holdfast-lab", "apt install", arguments.split(" ")[0]);
         assertThat(code).isEqualTo(ExitCode.USAGE);
         assertThat(out.toString()).isEmpty();
     }

@@ -58,12 +58,22 @@ class HeartTest {
     private Supplier<Map<String, Long>> running = Map::of;
     private Path hangingDisk;
     private final Heart heart = new Heart(
-            new Pulse("a", "topic-1", INCARNATION, "boot-1", "process", 1), Timing.FAST,
-            LeaseClock.startingNow(() -> now), WitnessClock.startingAt(now, () -> now), seen, () -> running.get(),
-            () -> null, () -> null, () -> Optional.ofNullable(hangingDisk),
-            new TopicWriter<>(TopicCatalogue.NODE_HEARTBEATS, log, new RecordEncoder(
-                    CODECS, new Source("test", "a", "heartbeat"), InstantSource.fixed(Instant.EPOCH))),
-            guard, news);
+            new Pulse("a", "topic-1", INCARNATION, "boot-1", "process", 1),
+            Timing.FAST,
+            LeaseClock.startingNow(() -> now),
+            WitnessClock.startingAt(now, () -> now),
+            seen,
+            () -> running.get(),
+            () -> null,
+            () -> null,
+            () -> Optional.ofNullable(hangingDisk),
+            new TopicWriter<>(
+                    TopicCatalogue.NODE_HEARTBEATS,
+                    log,
+                    new RecordEncoder(
+                            CODECS, new Source("test", "a", "heartbeat"), InstantSource.fixed(Instant.EPOCH))),
+            guard,
+            news);
 
     @AfterEach
     void close() {
@@ -75,17 +85,49 @@ class HeartTest {
         beatAndAcknowledge();
         beatAndAcknowledge();
         Incarnation other = new Incarnation(9, 1);
-        seen.read(new Heartbeat(
-                "b", "topic-1", other, "boot-9", 31, Map.of(), 0, -1, ofSeconds(1), ofSeconds(7), ofSeconds(3),
-                "process", 1, Map.of(), null, null), 77, ofMillis(200));
+        seen.read(
+                new Heartbeat(
+                        "b",
+                        "topic-1",
+                        other,
+                        "boot-9",
+                        31,
+                        Map.of(),
+                        0,
+                        -1,
+                        ofSeconds(1),
+                        ofSeconds(7),
+                        ofSeconds(3),
+                        "process",
+                        1,
+                        Map.of(),
+                        null,
+                        null),
+                77,
+                ofMillis(200));
         running = () -> Map.of("db", 5L);
         pass(ofMillis(500));
 
         heart.beat();
 
-        assertThat(lastHeartbeat()).isEqualTo(new Heartbeat(
-                "a", "topic-1", INCARNATION, "boot-1", 3, Map.of("b", new Heartbeat.Seen(other, 31, 77, ofMillis(200))),
-                2, 1, ofMillis(500), ofSeconds(7), ofSeconds(3), "process", 1, Map.of("db", 5L), null, null));
+        assertThat(lastHeartbeat())
+                .isEqualTo(new Heartbeat(
+                        "a",
+                        "topic-1",
+                        INCARNATION,
+                        "boot-1",
+                        3,
+                        Map.of("b", new Heartbeat.Seen(other, 31, 77, ofMillis(200))),
+                        2,
+                        1,
+                        ofMillis(500),
+                        ofSeconds(7),
+                        ofSeconds(3),
+                        "process",
+                        1,
+                        Map.of("db", 5L),
+                        null,
+                        null));
     }
 
     @Test
@@ -231,8 +273,9 @@ class HeartTest {
 
         heart.feed();
 
-        assertThat(guard.calls).containsExactly(
-                new Call("arm", ofSeconds(7), ofSeconds(3)), new Call("feed", ofSeconds(6), ofSeconds(3)));
+        assertThat(guard.calls)
+                .containsExactly(
+                        new Call("arm", ofSeconds(7), ofSeconds(3)), new Call("feed", ofSeconds(6), ofSeconds(3)));
         assertThat(news.armings).isOne();
         assertThat(heart.mayStartGuests()).isTrue();
     }
@@ -283,8 +326,15 @@ class HeartTest {
         Timing shorter =
                 new Timing("short", ofMillis(500), ofSeconds(7), ofSeconds(2), ofMillis(500), ofSeconds(1), 0.001);
         heart.take(new ClusterSettings(
-                2, "cluster-1", "topic-1", List.of("a", "b", "c"), shorter, ClusterSettings.COLD_START_WAIT,
-                ClusterSettings.SUSPECT_ROUNDS, "test", "test"));
+                2,
+                "cluster-1",
+                "topic-1",
+                List.of("a", "b", "c"),
+                shorter,
+                ClusterSettings.COLD_START_WAIT,
+                ClusterSettings.SUSPECT_ROUNDS,
+                "test",
+                "test"));
 
         guard.refusal = Refusal.NO_ANSWER;
         heart.feed();
@@ -313,9 +363,19 @@ class HeartTest {
 
     private Heartbeat lastHeartbeat() {
         ProducerRecord<byte[], byte[]> sent = log.history().getLast();
-        Received read = new RecordDecoder(CODECS).decode(new ConsumerRecord<>(
-                sent.topic(), 0, 0, 0L, TimestampType.CREATE_TIME, 0, 0, sent.key(), sent.value(), sent.headers(),
-                Optional.empty()));
+        Received read = new RecordDecoder(CODECS)
+                .decode(new ConsumerRecord<>(
+                        sent.topic(),
+                        0,
+                        0,
+                        0L,
+                        TimestampType.CREATE_TIME,
+                        0,
+                        0,
+                        sent.key(),
+                        sent.value(),
+                        sent.headers(),
+                        Optional.empty()));
         return (Heartbeat) ((Received.Message) read).body();
     }
 

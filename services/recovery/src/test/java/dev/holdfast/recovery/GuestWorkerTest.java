@@ -58,6 +58,7 @@ class GuestWorkerTest {
     private final MemoryProcesses processes = new MemoryProcesses();
     /** All but those of the probe, which come at any time. */
     private final List<GuestReport> reports = new ArrayList<>();
+
     private final CompletableFuture<GuestHealth> answers = new CompletableFuture<>();
     private ServerSocket service;
     private RunningGuests running;
@@ -85,8 +86,8 @@ class GuestWorkerTest {
         start(EPOCH);
 
         assertThat(atStart).containsExactly(EPOCH, Map.of("db", EPOCH), 0);
-        assertThat(reports).containsExactly(
-                new GuestStarted("db", EPOCH, "a", NOW, Duration.ZERO, MemoryProcesses.PROCESS.pid()));
+        assertThat(reports)
+                .containsExactly(new GuestStarted("db", EPOCH, "a", NOW, Duration.ZERO, MemoryProcesses.PROCESS.pid()));
     }
 
     @Test
@@ -161,15 +162,21 @@ class GuestWorkerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "NOT_ARMED, true", "EXPIRED, true", "OTHER_INCARNATION, true", "ALREADY_RUNNING, true", "GUARD_ENDING, true",
-        "LAUNCH_FAILED, false", "NO_ADDRESS, false"})
+        "NOT_ARMED, true",
+        "EXPIRED, true",
+        "OTHER_INCARNATION, true",
+        "ALREADY_RUNNING, true",
+        "GUARD_ENDING, true",
+        "LAUNCH_FAILED, false",
+        "NO_ADDRESS, false"
+    })
     void r9ARefusalOfTheGuardIsReportedAndSaysWhetherTheGuestWasTried(Refusal refusal, boolean notTried) {
         processes.refusal = refusal;
 
         start(EPOCH);
 
-        assertThat(reports).containsExactly(
-                new StartFailed("db", EPOCH, "a", NOW, Duration.ZERO, notTried, false, "refused"));
+        assertThat(reports)
+                .containsExactly(new StartFailed("db", EPOCH, "a", NOW, Duration.ZERO, notTried, false, "refused"));
         assertThat(running.now()).isEmpty();
     }
 
@@ -244,7 +251,7 @@ class GuestWorkerTest {
     @Test
     void r9AStopThatArrivesDuringTheStartWaitsForIt() {
         processes.onCall = () -> {
-            processes.onCall = () -> { };
+            processes.onCall = () -> {};
             worker.onStop(stopOrder(EPOCH));
         };
 
@@ -345,11 +352,20 @@ class GuestWorkerTest {
 
     private void newWorker(Map<String, Long> alive) {
         NodeFacts node = new NodeFacts(
-                "a", NOW, folder, new PromotedVolumes(EPOCH, null), folder, "machine", folder.resolve("logs"),
+                "a",
+                NOW,
+                folder,
+                new PromotedVolumes(EPOCH, null),
+                folder,
+                "machine",
+                folder.resolve("logs"),
                 start -> new Placeholders(
                         "db", "/", "127.0.0.1", service.getLocalPort(), "a", start.epoch(), "java", "lib", null),
-                guest -> Optional.empty(), List::of, null, () -> armed);
-        running = new RunningGuests(alive, all -> { });
+                guest -> Optional.empty(),
+                List::of,
+                null,
+                () -> armed);
+        running = new RunningGuests(alive, all -> {});
         thread = Executors.newSingleThreadExecutor();
         worker = new GuestWorker(
                 "db", node, processes, new FloorFile(folder), running, this::take, () -> Duration.ZERO, thread);
@@ -366,7 +382,10 @@ class GuestWorkerTest {
     /** A new process of the service knows only the floor files and the guard's table. */
     private void restartRecovery() {
         worker.close();
-        newWorker(processes.alive.isEmpty() ? Map.of() : Map.of("db", processes.alive.getFirst().epoch()));
+        newWorker(
+                processes.alive.isEmpty()
+                        ? Map.of()
+                        : Map.of("db", processes.alive.getFirst().epoch()));
     }
 
     private void givenARunningGuest() {
@@ -391,7 +410,7 @@ class GuestWorkerTest {
     }
 
     private void awaitWorker() {
-        CompletableFuture.runAsync(() -> { }, thread).join();
+        CompletableFuture.runAsync(() -> {}, thread).join();
     }
 
     private long floor() {
@@ -420,8 +439,18 @@ class GuestWorkerTest {
 
     private GuestSpec spec(VolumeKind volume) {
         return new GuestSpec(
-                "db", List.of("/bin/db"), Map.of(), volume, null, service.getLocalPort(),
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+                "db",
+                List.of("/bin/db"),
+                Map.of(),
+                volume,
+                null,
+                service.getLocalPort(),
+                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT,
+                ReplicationPolicy.DEFAULT,
+                null,
+                RequestedState.STARTED,
+                NodeRules.ANY,
+                GuestSpec.DEFAULT_STOP_GRACE);
     }
 }

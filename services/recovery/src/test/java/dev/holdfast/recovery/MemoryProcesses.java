@@ -20,7 +20,7 @@ final class MemoryProcesses implements ProcessTable {
     /** The answer to every call while it is set. */
     Refusal refusal;
     /** Runs when a start or a stop arrives, before it takes effect. */
-    Runnable onCall = () -> { };
+    Runnable onCall = () -> {};
 
     @Override
     public Answer<ProcessIdentity> start(StartOrder order) {
@@ -30,7 +30,12 @@ final class MemoryProcesses implements ProcessTable {
         }
         startedEpochs.add(order.epoch());
         alive.add(new GuestView(
-                order.guest(), order.epoch(), order.incarnation(), GuestView.Phase.RUNNING, PROCESS, List.of(PROCESS),
+                order.guest(),
+                order.epoch(),
+                order.incarnation(),
+                GuestView.Phase.RUNNING,
+                PROCESS,
+                List.of(PROCESS),
                 Duration.ZERO));
         return new Answer.Given<>(PROCESS);
     }

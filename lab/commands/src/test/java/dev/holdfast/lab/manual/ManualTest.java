@@ -106,7 +106,8 @@ class ManualTest {
     void everyPageIsInTheTableOfTheReadme() throws IOException {
         Pattern row = Pattern.compile("^\\|.*?]\\(docs/([\\w-]+\\.md)\\)", Pattern.MULTILINE);
 
-        assertThat(Page.read(README).found(row)).containsAll(docs().stream().map(Page::name).toList());
+        assertThat(Page.read(README).found(row))
+                .containsAll(docs().stream().map(Page::name).toList());
     }
 
     @Test
@@ -124,7 +125,8 @@ class ManualTest {
                 files.map(file -> file.getFileName().toString()).forEach(sources::add);
             }
         }
-        List<String> named = pages().stream().flatMap(page -> page.found(test).stream()).toList();
+        List<String> named =
+                pages().stream().flatMap(page -> page.found(test).stream()).toList();
 
         assertThat(named).isNotEmpty().allMatch(name -> sources.contains(name + ".java"));
     }
@@ -148,7 +150,8 @@ class ManualTest {
     private static boolean resolves(Page page, String link) {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page.file() : page.file().resolveSibling(parts[0]);
-        return Files.exists(target) && (parts.length == 1 || Page.read(target).anchors().contains(parts[1]));
+        return Files.exists(target)
+                && (parts.length == 1 || Page.read(target).anchors().contains(parts[1]));
     }
 
     private static List<Page> pages() throws IOException {
@@ -157,7 +160,10 @@ class ManualTest {
 
     private static List<Page> docs() throws IOException {
         try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
-            return files.filter(file -> file.toString().endsWith(".md")).sorted().map(Page::read).toList();
+            return files.filter(file -> file.toString().endsWith(".md"))
+                    .sorted()
+                    .map(Page::read)
+                    .toList();
         }
     }
 

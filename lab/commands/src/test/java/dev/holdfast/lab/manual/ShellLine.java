@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 final class ShellLine {
 
     /** An optional prompt, optional variables, the program, and its arguments. */
-    private static final Pattern CALL = Pattern.compile("(?:\\w*[#$] )?(?:sudo )?(?:[A-Z_]+=\\S* )*"
-            + "(?:(?:\\./)?holdfast|docker-compose run .*? cli) (.*)");
+    private static final Pattern CALL = Pattern.compile(
+            "(?:\\w*[#$] )?(?:sudo )?(?:[A-Z_]+=\\S* )*" + "(?:(?:\\./)?holdfast|docker-compose run .*? cli) (.*)");
 
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)+");
     private static final Pattern END = Pattern.compile("#.*|[|>&;]+");

@@ -56,7 +56,7 @@ public final class History {
 
     /** Of a journal without an index. */
     public static History of(Supplier<Past> whole) {
-        return new History(whole, null, note -> { });
+        return new History(whole, null, note -> {});
     }
 
     /**

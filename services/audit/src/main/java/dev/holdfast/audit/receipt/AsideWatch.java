@@ -32,10 +32,11 @@ final class AsideWatch {
                 return over;
             }
             case GuestEvent.StartGuest start -> ranThereAgain |= isOldNode(start.node());
-            case GuestEvent.RunnerFound found -> ranThereAgain |= isOldNode(found.runner().node());
+            case GuestEvent.RunnerFound found ->
+                ranThereAgain |= isOldNode(found.runner().node());
             // The volume there now belongs to a later outage.
-            case GuestEvent.GuestRecovered later -> over = ranThereAgain;
-            default -> { }
+            case GuestEvent.GuestRecovered _ -> over = ranThereAgain;
+            default -> {}
         }
         return false;
     }

@@ -47,7 +47,9 @@ public final class IndexedReceipts {
 
     /** All of them, oldest first. */
     public List<Receipt> all() {
-        return of(index.kept().stream().filter(each -> each.event() instanceof GuestRecovered).toList());
+        return of(index.kept().stream()
+                .filter(each -> each.event() instanceof GuestRecovered)
+                .toList());
     }
 
     /** As {@link Receipts#find}. */
@@ -55,12 +57,14 @@ public final class IndexedReceipts {
         Stream<Decision> ofGuest = recoveries(index.kept().reversed(), subject).limit(1);
         Stream<Decision> ofNumber = subject.matches("\\d{1,18}") ? mayHold(Long.parseLong(subject)) : Stream.empty();
         Stream<Decision> ends = Stream.concat(ofGuest, ofNumber).distinct();
-        return Receipts.find(of(ends.sorted(Comparator.comparing(Decision::sequence)).toList()), subject);
+        return Receipts.find(
+                of(ends.sorted(Comparator.comparing(Decision::sequence)).toList()), subject);
     }
 
     private static Stream<Decision> recoveries(List<Decision> decisions, String guest) {
         return decisions.stream()
-                .filter(each -> each.event() instanceof GuestRecovered over && over.guest().equals(guest));
+                .filter(each -> each.event() instanceof GuestRecovered over
+                        && over.guest().equals(guest));
     }
 
     /** The ends of the outages that the decision may belong to. */
@@ -74,23 +78,32 @@ public final class IndexedReceipts {
             return Stream.of(decision);
         }
         if (decision.event() instanceof GuestEvent.MoveBegun move) {
-            List<Decision> moving = later.stream().skip(1).takeWhile(each -> !endsMove(each, move.guest())).toList();
+            List<Decision> moving = later.stream()
+                    .skip(1)
+                    .takeWhile(each -> !endsMove(each, move.guest()))
+                    .toList();
             return Stream.concat(
                     recoveries(moving, move.guest()),
-                    recoveries(index.from(sequence + 1 + moving.size()), move.guest()).limit(1));
+                    recoveries(index.from(sequence + 1 + moving.size()), move.guest())
+                            .limit(1));
         }
         List<Decision> ends = new ArrayList<>();
         SparseFold.run(journal, new TreeSet<>(Set.of(tick(decision))), 0, turn -> {
             if (turn.before().decisions() < sequence && sequence <= turn.after().decisions()) {
-                Stream.of(turn.before(), turn.after()).flatMap(state -> state.guests().values().stream())
+                Stream.of(turn.before(), turn.after())
+                        .flatMap(state -> state.guests().values().stream())
                         .filter(guest -> guest.outage() != null && mayConcern(decision.event(), guest.name()))
-                        .forEach(guest -> recoveries(later, guest.name()).limit(1).forEach(ends::add));
+                        .forEach(guest ->
+                                recoveries(later, guest.name()).limit(1).forEach(ends::add));
             }
         });
         if (isDrill(decision)) {
-            later.stream().takeWhile(each -> tick(each) - tick(decision) <= DRILL_WITHIN)
+            later.stream()
+                    .takeWhile(each -> tick(each) - tick(decision) <= DRILL_WITHIN)
                     .filter(each -> each.event() instanceof GuestEvent.RunnerDischarged)
-                    .flatMap(lost -> recoveries(index.from(lost.sequence()), lost.event().entity()).limit(1))
+                    .flatMap(lost -> recoveries(
+                                    index.from(lost.sequence()), lost.event().entity())
+                            .limit(1))
                     .forEach(ends::add);
         }
         return ends.stream();
@@ -115,7 +128,8 @@ public final class IndexedReceipts {
         long[] folded = {0};
         SparseFold.run(journal, ticks, Supplements.NEAR, turn -> {
             if (turn.before().decisions() > folded[0]) {
-                index.from(folded[0] + 1).stream().takeWhile(each -> each.sequence() <= turn.before().decisions())
+                index.from(folded[0] + 1).stream()
+                        .takeWhile(each -> each.sequence() <= turn.before().decisions())
                         .forEach(each -> receipts.skip(each.event()));
             }
             folded[0] = turn.after().decisions();
@@ -127,8 +141,8 @@ public final class IndexedReceipts {
                 .map(receipt -> supplements.added(receipt, receipts.lastBeat(receipt.from())))
                 .toList();
         if (found.size() != beginnings.size()) {
-            throw new IndexMismatch("the outage that ends with decision " + ends.getLast().sequence()
-                    + ", or one just before it, is not at its place in the journal");
+            throw new IndexMismatch("the outage that ends with decision "
+                    + ends.getLast().sequence() + ", or one just before it, is not at its place in the journal");
         }
         return found;
     }
@@ -136,16 +150,22 @@ public final class IndexedReceipts {
     /** The tick at which each outage began. One that ended before the first checkpoint that is kept has none. */
     private Map<Decision, Long> beginnings(List<Decision> ends) {
         Map<Decision, Long> beginnings = new HashMap<>();
-        NavigableSet<Long> ticks = new TreeSet<>(ends.stream().map(IndexedReceipts::tick).toList());
-        SparseFold.run(journal, ticks, 0, turn -> turn.decisions().stream()
-                .map(JournalDecision::decision)
-                .filter(ends::contains)
-                .forEach(end -> {
-                    GuestState guest = turn.before().guests().get(end.event().entity());
-                    if (guest != null && guest.outage() != null) {
-                        beginnings.put(end, guest.outage().since().since());
-                    }
-                }));
+        NavigableSet<Long> ticks =
+                new TreeSet<>(ends.stream().map(IndexedReceipts::tick).toList());
+        SparseFold.run(
+                journal,
+                ticks,
+                0,
+                turn -> turn.decisions().stream()
+                        .map(JournalDecision::decision)
+                        .filter(ends::contains)
+                        .forEach(end -> {
+                            GuestState guest =
+                                    turn.before().guests().get(end.event().entity());
+                            if (guest != null && guest.outage() != null) {
+                                beginnings.put(end, guest.outage().since().since());
+                            }
+                        }));
         for (Decision end : ends) {
             if (!beginnings.containsKey(end) && canBeFolded(end)) {
                 throw new IndexMismatch("decision " + end.sequence() + " is not at its place in the journal");
@@ -156,7 +176,9 @@ public final class IndexedReceipts {
 
     private boolean canBeFolded(Decision decision) {
         return journal.isWhole()
-                || journal.checkpointBetween(journal.begin(), journal.locate(decision).inputOffset()).isPresent();
+                || journal.checkpointBetween(
+                                journal.begin(), journal.locate(decision).inputOffset())
+                        .isPresent();
     }
 
     /** The ticks of an outage, of the move that led to it, and of the drills announced before either. */
@@ -170,13 +192,15 @@ public final class IndexedReceipts {
                 .map(IndexedReceipts::tick)
                 .orElse(begun);
         List<Long> ticks = new ArrayList<>(List.of(begun));
-        List<Decision> during = earlier.stream().takeWhile(each -> tick(each) >= asked).toList();
+        List<Decision> during =
+                earlier.stream().takeWhile(each -> tick(each) >= asked).toList();
         during.stream()
-                .filter(each -> mayConcern(each.event(), guest)
-                        || tick(each) <= begun + Supplements.NEAR && isDrill(each))
+                .filter(each ->
+                        mayConcern(each.event(), guest) || tick(each) <= begun + Supplements.NEAR && isDrill(each))
                 .forEach(each -> ticks.add(tick(each)));
         Instant tooOld = time(during.getLast()).minus(Receipts.DRILL_WITHIN);
-        earlier.stream().skip(during.size())
+        earlier.stream()
+                .skip(during.size())
                 .takeWhile(each -> tick(each) >= asked - DRILL_WITHIN)
                 .filter(IndexedReceipts::isAccepted)
                 .takeWhile(each -> !time(each).isBefore(tooOld))

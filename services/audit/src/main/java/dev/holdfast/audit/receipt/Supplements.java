@@ -49,8 +49,8 @@ final class Supplements {
         for (Decision later : index.from(receipt.number() + 1)) {
             if (watch.claims(later.event())) {
                 Located found = journal.locate(later);
-                return Receipts.kept(
-                        new Line(found.decided().entry(), found.hash(), found.input().recordedAt(), null, later));
+                return Receipts.kept(new Line(
+                        found.decided().entry(), found.hash(), found.input().recordedAt(), null, later));
             }
         }
         return null;
@@ -61,12 +61,16 @@ final class Supplements {
         Snapshot snapshot = receipt.loss().snapshot();
         long started = index.before(receipt.number()).stream()
                 .filter(each -> each.event() instanceof GuestEvent.StartGuest start
-                        && start.guest().equals(receipt.guest()) && start.epoch() == snapshot.epoch())
+                        && start.guest().equals(receipt.guest())
+                        && start.epoch() == snapshot.epoch())
                 .findFirst()
                 .map(start -> journal.offsetOf(start.cause().logOffset()))
                 .orElse(journal.begin());
-        long near = journal.bisect(started, journal.offsetOf(tick(receipt)), sample -> sample.stream()
-                .anyMatch(input -> journal.body(input) instanceof Heartbeat beat && isBefore(beat, snapshot)));
+        long near = journal.bisect(
+                started,
+                journal.offsetOf(tick(receipt)),
+                sample -> sample.stream()
+                        .anyMatch(input -> journal.body(input) instanceof Heartbeat beat && isBefore(beat, snapshot)));
         return inputs(journal.from(near).limit(4 * NEAR))
                 .filter(input -> journal.body(input) instanceof ReplicaReport.SnapshotTaken report
                         && report.snapshot().id().equals(snapshot.id()))
@@ -76,7 +80,8 @@ final class Supplements {
     }
 
     private static boolean isBefore(Heartbeat beat, Snapshot snapshot) {
-        return beat.node().equals(snapshot.owner()) && beat.incarnation().equals(snapshot.ownerIncarnation())
+        return beat.node().equals(snapshot.owner())
+                && beat.incarnation().equals(snapshot.ownerIncarnation())
                 && beat.sentAt().compareTo(snapshot.takenAt()) < 0;
     }
 
@@ -85,21 +90,26 @@ final class Supplements {
         Runner from = receipt.from();
         long back = index.kept().stream()
                 .filter(each -> each.event() instanceof NodeEvent.NodeJoined joined
-                        && joined.node().equals(from.node()) && from.incarnation().equals(joined.previous()))
+                        && joined.node().equals(from.node())
+                        && from.incarnation().equals(joined.previous()))
                 .findFirst()
                 .map(joined -> joined.cause().logOffset())
                 .orElseGet(journal::lastTick);
         Duration clock = lastBeat;
-        for (JournalInput input : inputs(journal.between(back - NEAR, back + NEAR)).toList()) {
+        for (JournalInput input :
+                inputs(journal.between(back - NEAR, back + NEAR)).toList()) {
             if (input.entry() < receipt.recovered().entry()) {
                 continue;
             }
             switch (journal.body(input)) {
                 case Heartbeat beat when isOf(from, beat.node(), beat.incarnation()) -> clock = beat.sentAt();
-                case Lapsed lapsed when isOf(from, lapsed.node(), lapsed.incarnation()) -> {
-                    return clock != null && lapsed.at().compareTo(clock) > 0 ? lapsed.at().minus(clock) : null;
+                case Lapsed lapsed
+                when isOf(from, lapsed.node(), lapsed.incarnation()) -> {
+                    return clock != null && lapsed.at().compareTo(clock) > 0
+                            ? lapsed.at().minus(clock)
+                            : null;
                 }
-                default -> { }
+                default -> {}
             }
         }
         return null;

@@ -22,7 +22,8 @@ public final class DecisionIndex {
     public DecisionIndex(List<Decision> published, long newest, SeekableJournal journal) {
         for (Decision decision : published) {
             if (decision.sequence() <= newest && (all.isEmpty() || decision.sequence() == last() + 1)) {
-                if (!all.isEmpty() && decision.cause().logOffset() < all.getLast().cause().logOffset()) {
+                if (!all.isEmpty()
+                        && decision.cause().logOffset() < all.getLast().cause().logOffset()) {
                     throw new IndexMismatch("the heartbeat log started again at a lower offset");
                 }
                 all.add(decision);
@@ -32,9 +33,12 @@ public final class DecisionIndex {
             throw new IndexMismatch("cluster.events lacks decision " + (last() + 1));
         }
         long firstTick = journal.isWhole() ? Long.MIN_VALUE : journal.firstTick();
-        kept = all.stream().filter(decision -> decision.cause().logOffset() >= firstTick).toList();
+        kept = all.stream()
+                .filter(decision -> decision.cause().logOffset() >= firstTick)
+                .toList();
         if (!all.isEmpty() && all.getFirst().sequence() > 1 && kept.size() == all.size()) {
-            throw new IndexMismatch("cluster.events lacks the decisions before " + all.getFirst().sequence());
+            throw new IndexMismatch("cluster.events lacks the decisions before "
+                    + all.getFirst().sequence());
         }
     }
 

@@ -63,9 +63,9 @@ final class Pages {
         }
         long first = Math.min(page, far);
         long last = Math.max(page, far);
-        Map<Long, List<Stored>> read = log
-                .read(Math.max(first * SIZE, log.begin()), Math.min((last + 1) * SIZE, log.end())).stream()
-                .collect(Collectors.groupingBy(stored -> stored.offset() / SIZE));
+        Map<Long, List<Stored>> read =
+                log.read(Math.max(first * SIZE, log.begin()), Math.min((last + 1) * SIZE, log.end())).stream()
+                        .collect(Collectors.groupingBy(stored -> stored.offset() / SIZE));
         for (long each = first; each <= last; each++) {
             cache.put(each, read.getOrDefault(each, List.of()));
         }

@@ -65,7 +65,10 @@ public final class SeekableJournal {
 
     /** Whether its first entry is still kept. */
     public boolean isWhole() {
-        return from(begin()).findFirst().map(first -> first.entry().entry() == 1).orElse(true);
+        return from(begin())
+                .findFirst()
+                .map(first -> first.entry().entry() == 1)
+                .orElse(true);
     }
 
     /** Number of the last entry before that offset; 0 for none. */
@@ -75,12 +78,20 @@ public final class SeekableJournal {
 
     /** The first tick that is kept; {@link Long#MAX_VALUE} for none. */
     public long firstTick() {
-        return from(begin()).filter(SeekableJournal::isTick).findFirst().map(this::remember).orElse(Long.MAX_VALUE);
+        return from(begin())
+                .filter(SeekableJournal::isTick)
+                .findFirst()
+                .map(this::remember)
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The last tick; -1 for none. */
     public long lastTick() {
-        return before(end()).filter(SeekableJournal::isTick).findFirst().map(this::remember).orElse(-1L);
+        return before(end())
+                .filter(SeekableJournal::isTick)
+                .findFirst()
+                .map(this::remember)
+                .orElse(-1L);
     }
 
     /** The entries from that offset on. Records that are no entries are skipped. */
@@ -93,8 +104,7 @@ public final class SeekableJournal {
     }
 
     private Stream<Found> entries(Stream<JournalLog.Stored> records) {
-        return records
-                .map(stored -> reader.read(stored.value()) instanceof JournalReader.Line.Read read
+        return records.map(stored -> reader.read(stored.value()) instanceof JournalReader.Line.Read read
                         ? new Found(stored.offset(), read.entry(), stored.value())
                         : null)
                 .filter(Objects::nonNull);
@@ -107,7 +117,8 @@ public final class SeekableJournal {
 
     /** The fold from the first checkpoint at or after that offset, or from entry 1. */
     public Past pastFrom(long offset) {
-        return new Past(codecs, pages.forward(offset).map(JournalLog.Stored::value).iterator());
+        return new Past(
+                codecs, pages.forward(offset).map(JournalLog.Stored::value).iterator());
     }
 
     /** Offset of the last checkpoint that starts before that offset, or else the beginning. */
@@ -142,8 +153,16 @@ public final class SeekableJournal {
         if (time.equals(Instant.MAX)) {
             return end();
         }
-        return bisect(begin(), end(), sample -> !sample.isEmpty() && !sample.stream()
-                .map(JournalInput::recordedAt).sorted().toList().get(sample.size() / 2).isAfter(time));
+        return bisect(
+                begin(),
+                end(),
+                sample -> !sample.isEmpty()
+                        && !sample.stream()
+                                .map(JournalInput::recordedAt)
+                                .sorted()
+                                .toList()
+                                .get(sample.size() / 2)
+                                .isAfter(time));
     }
 
     /**
@@ -157,8 +176,11 @@ public final class SeekableJournal {
         long high = to;
         while (high - low > Pages.SIZE) {
             long middle = low + (high - low) / 2;
-            List<JournalInput> sample = from(middle).filter(SeekableJournal::isTick).limit(SAMPLE)
-                    .map(found -> (JournalInput) found.entry()).toList();
+            List<JournalInput> sample = from(middle)
+                    .filter(SeekableJournal::isTick)
+                    .limit(SAMPLE)
+                    .map(found -> (JournalInput) found.entry())
+                    .toList();
             if (isBefore.test(sample)) {
                 low = middle;
             } else {
@@ -189,7 +211,10 @@ public final class SeekableJournal {
             // Heartbeats are spread almost evenly. Every third step halves the range, in case they are not.
             double share = step % 3 == 0 ? 0.5 : (double) (tick - below.getKey()) / (above.getKey() - below.getKey());
             long guess = Math.clamp(low + (long) (share * (high - low)), low + Pages.SIZE, high - Pages.SIZE);
-            long met = from(guess).filter(SeekableJournal::isTick).findFirst().map(this::remember)
+            long met = from(guess)
+                    .filter(SeekableJournal::isTick)
+                    .findFirst()
+                    .map(this::remember)
                     .orElse(Long.MAX_VALUE);
             if (met < below.getKey()) {
                 throw new IndexMismatch("the heartbeat log started again at a lower offset");
@@ -215,7 +240,8 @@ public final class SeekableJournal {
             Found found = entries.next();
             if (found.entry() instanceof JournalInput) {
                 input = found;
-            } else if (input != null && found.entry() instanceof JournalDecision decided
+            } else if (input != null
+                    && found.entry() instanceof JournalDecision decided
                     && decided.decision().equals(decision)) {
                 return new Located(
                         input.offset(), (JournalInput) input.entry(), decided, Chain.text(Chain.of(found.value())));

@@ -36,7 +36,9 @@ public final class SparseFold {
     private static Past skip(SeekableJournal journal, Past present, long from, long to) {
         return journal.checkpointBetween(from, to)
                 .map(journal::pastFrom)
-                .filter(later -> later.hasNext() && present.hasNext() && later.peek().entry() > present.peek().entry())
+                .filter(later -> later.hasNext()
+                        && present.hasNext()
+                        && later.peek().entry() > present.peek().entry())
                 .orElse(present);
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -193,7 +194,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             return switch (guest.phase()) {
                 case GuestPhase.Running running -> running.runner().node()
                         + (!isLive(state, running) ? ", which is not live" : running.answering() ? "" : ", no answer");
-                case GuestPhase.Idle idle -> guest.waiting() == null ? "idle" : "waits: " + guest.waiting().reason();
+                case GuestPhase.Idle idle -> guest.waiting() == null ? "idle" : "waits: " + PlainReason.of(guest.waiting().reason());
                 case GuestPhase.Errored errored -> "error: " + errored.reason();
                 case GuestPhase.Promoting promoting -> "promoting on " + promoting.node();
                 case GuestPhase.Promoted promoted -> "promoted on " + promoted.node();

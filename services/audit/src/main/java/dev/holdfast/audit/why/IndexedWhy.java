@@ -52,8 +52,13 @@ public final class IndexedWhy implements Why.Lookup {
         }
         Located found = journal.locate(decision);
         return new Told(
-                found.decided().entry(), found.input().recordedAt(), decision,
-                index.settingsBefore(decision).map(settings -> settings.timing().profile()).orElse(null), null,
+                found.decided().entry(),
+                found.input().recordedAt(),
+                decision,
+                index.settingsBefore(decision)
+                        .map(settings -> settings.timing().profile())
+                        .orElse(null),
+                null,
                 journal.body(found.input()).summary());
     }
 

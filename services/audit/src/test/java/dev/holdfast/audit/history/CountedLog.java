@@ -80,7 +80,8 @@ final class CountedLog implements JournalLog {
     }
 
     Past whole() {
-        return new Past(Recorded.CODECS, IntStream.range(deleted, size).mapToObj(values).iterator());
+        return new Past(
+                Recorded.CODECS, IntStream.range(deleted, size).mapToObj(values).iterator());
     }
 
     /** As on a cluster. Fails if it has to fold the whole journal. */
@@ -93,6 +94,7 @@ final class CountedLog implements JournalLog {
     History indexedBy(List<Decision> decisions, long newest, Consumer<String> notes) {
         return History.of(
                 this::whole,
-                () -> new History.Indexed(new SeekableJournal(Recorded.CODECS, this), newest, () -> decisions), notes);
+                () -> new History.Indexed(new SeekableJournal(Recorded.CODECS, this), newest, () -> decisions),
+                notes);
     }
 }

@@ -43,7 +43,7 @@ class HistoryCostTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("bench")
     void inAJournalOfTwoMillionEntries() throws IOException {
         inALongJournal(2_000_000);
     }
@@ -75,14 +75,25 @@ class HistoryCostTest {
         assertThat(receipt.decisions().getFirst().entry()).isLessThan(2 * INTERVAL);
         assertThat(receipt.recovered().entry()).isGreaterThan(2 * INTERVAL);
         String first = String.valueOf(receipt.decisions().getFirst().decision().sequence());
-        assertBounded(log, "receipt by guest", () -> assertThat(history.receipt("db")).contains(receipt));
-        assertBounded(log, "receipt by number", () -> assertThat(history.receipt(first)).contains(receipt));
-        assertBounded(log, "why fenced", () -> assertThat(why(history, lost).decision().needed()).isPositive());
-        assertBounded(log, "why many attempts", () -> assertThat(why(history, "db").chain()).hasSizeGreaterThan(10));
+        assertBounded(
+                log, "receipt by guest", () -> assertThat(history.receipt("db")).contains(receipt));
+        assertBounded(
+                log,
+                "receipt by number",
+                () -> assertThat(history.receipt(first)).contains(receipt));
+        assertBounded(
+                log,
+                "why fenced",
+                () -> assertThat(why(history, lost).decision().needed()).isPositive());
+        assertBounded(
+                log,
+                "why many attempts",
+                () -> assertThat(why(history, "db").chain()).hasSizeGreaterThan(10));
     }
 
     private void inALongJournal(int entries) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(folder.resolve("values").toFile(), "rw")) {
+        try (RandomAccessFile file =
+                new RandomAccessFile(folder.resolve("values").toFile(), "rw")) {
             List<Long> starts = new ArrayList<>(List.of(0L));
             List<Decision> decisions = new ArrayList<>();
             int size = (int) LongJournal.write(entries, Recorded.CODECS, value -> {
@@ -98,29 +109,49 @@ class HistoryCostTest {
     private static void askEverything(CountedLog log, List<Decision> decisions) {
         History history = log.indexedBy(decisions);
         for (String name : List.of("a", "b", "c", "db")) {
-            assertBounded(log, "why " + name, () -> assertThat(why(history, name).decision()).isNotNull());
+            assertBounded(
+                    log,
+                    "why " + name,
+                    () -> assertThat(why(history, name).decision()).isNotNull());
         }
-        List<Decision> fences =
-                decisions.stream().filter(each -> each.event() instanceof NodeEvent.NodeFenced).toList();
+        List<Decision> fences = decisions.stream()
+                .filter(each -> each.event() instanceof NodeEvent.NodeFenced)
+                .toList();
         for (Decision fence : List.of(fences.getFirst(), fences.get(fences.size() / 2))) {
-            assertBounded(log, "why " + fence.sequence(), () -> assertThat(
-                    history.why(Instant.MAX, why -> why.decision(fence.sequence())).orElseThrow().decision().needed())
-                    .isPositive());
+            assertBounded(
+                    log,
+                    "why " + fence.sequence(),
+                    () -> assertThat(history.why(Instant.MAX, why -> why.decision(fence.sequence()))
+                                    .orElseThrow()
+                                    .decision()
+                                    .needed())
+                            .isPositive());
         }
         Instant then = SimulatedJournal.BEGINNING.plus(Duration.ofHours(2));
-        assertBounded(log, "why --at", () -> history.why(then, why -> why.named("db")).orElseThrow());
+        assertBounded(
+                log, "why --at", () -> history.why(then, why -> why.named("db")).orElseThrow());
         assertBounded(log, "receipt", () -> assertThat(history.receipts()).hasSize(2));
         assertBounded(log, "receipt db", () -> assertThat(history.receipt("db")).isPresent());
-        assertBounded(log, "receipt nobody", () -> assertThat(history.receipt("nobody")).isEmpty());
+        assertBounded(
+                log,
+                "receipt nobody",
+                () -> assertThat(history.receipt("nobody")).isEmpty());
         String last = String.valueOf(decisions.getLast().sequence());
-        assertBounded(log, "receipt " + last, () -> assertThat(history.receipt(last)).isEmpty());
+        assertBounded(
+                log, "receipt " + last, () -> assertThat(history.receipt(last)).isEmpty());
         assertBounded(log, "timeline", () -> {
             History.Recent recent = history.recent(Instant.MAX);
             assertThat(recent.leavesOut()).isTrue();
-            assertThat(Lanes.of(recent.past(), Instant.EPOCH, Instant.MAX, name -> true).lanes()).hasSize(4);
+            assertThat(Lanes.of(recent.past(), Instant.EPOCH, Instant.MAX, name -> true)
+                            .lanes())
+                    .hasSize(4);
         });
-        assertBounded(log, "timeline --from --to", () -> assertThat(
-                Lanes.of(history.since(then), then, then.plusSeconds(600), name -> true).from()).isEqualTo(then));
+        assertBounded(
+                log,
+                "timeline --from --to",
+                () -> assertThat(Lanes.of(history.since(then), then, then.plusSeconds(600), name -> true)
+                                .from())
+                        .isEqualTo(then));
     }
 
     private static Explanation why(History history, String name) {

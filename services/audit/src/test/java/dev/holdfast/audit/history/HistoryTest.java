@@ -85,7 +85,9 @@ class HistoryTest {
         List<Receipt> all = Receipts.of(log.whole());
 
         assertThat(all).extracting(Receipt::kind).contains(Receipt.Kind.values());
-        assertThat(all).filteredOn(Receipt::isDrill).extracting(Receipt::kind)
+        assertThat(all)
+                .filteredOn(Receipt::isDrill)
+                .extracting(Receipt::kind)
                 .contains(Receipt.Kind.FAILOVER, Receipt.Kind.MOVE);
         assertThat(all).anyMatch(receipt -> receipt.kept() != null).anyMatch(receipt -> receipt.livedOn() != null);
         assertSameReceipts(log, decisions, 1);
@@ -134,7 +136,8 @@ class HistoryTest {
 
     @Test
     void theRecentPastOfAYoungClusterLeavesNothingOut() {
-        History.Recent recent = new CountedLog(VALUES::get, 0, 150).indexedBy(decisions).recent(Instant.MAX);
+        History.Recent recent =
+                new CountedLog(VALUES::get, 0, 150).indexedBy(decisions).recent(Instant.MAX);
 
         assertThat(recent.leavesOut()).isFalse();
         assertThat(recent.past().next().entry()).isEqualTo(1);
@@ -160,7 +163,8 @@ class HistoryTest {
             fewer.remove(missing);
             List<String> notes = new ArrayList<>();
 
-            assertThat(log.indexedBy(fewer, decisions.size(), notes::add).receipts()).isEqualTo(all);
+            assertThat(log.indexedBy(fewer, decisions.size(), notes::add).receipts())
+                    .isEqualTo(all);
             assertThat(notes).singleElement().asString().contains("Reading the whole journal", "cluster.events lacks");
         }
     }
@@ -172,8 +176,8 @@ class HistoryTest {
         forged.set(20, new Decision(real.sequence(), real.cause(), new NodeEvent.MaintenanceBegun("a")));
         List<String> notes = new ArrayList<>();
 
-        Optional<Explanation> answer = log.indexedBy(forged, forged.size(), notes::add)
-                .why(Instant.MAX, why -> why.decision(real.sequence()));
+        Optional<Explanation> answer =
+                log.indexedBy(forged, forged.size(), notes::add).why(Instant.MAX, why -> why.decision(real.sequence()));
 
         assertThat(answer.orElseThrow().decision().decision()).isEqualTo(real);
         assertThat(notes).hasSize(1);
@@ -212,11 +216,13 @@ class HistoryTest {
     /** A chain does not show how long a silence had to be. */
     private static Optional<Explanation> shown(Optional<Explanation> answer) {
         return answer.map(full -> new Explanation(
-                full.subject(), full.decision(),
+                full.subject(),
+                full.decision(),
                 full.chain().stream()
-                        .map(told -> new Told(
-                                told.entry(), told.at(), told.decision(), told.profile(), null, told.input()))
+                        .map(told ->
+                                new Told(told.entry(), told.at(), told.decision(), told.profile(), null, told.input()))
                         .toList(),
-                full.refused(), full.standing()));
+                full.refused(),
+                full.standing()));
     }
 }

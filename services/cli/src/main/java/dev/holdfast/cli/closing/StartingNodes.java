@@ -38,7 +38,8 @@ final class StartingNodes {
 
     void awaitLeases() {
         try (NodeHttp http = new NodeHttp()) {
-            Waiting.until(() -> cluster.nodes().stream().allMatch(node -> holdsLease(http, node)), patience, BETWEEN_LOOKS);
+            Waiting.until(
+                    () -> cluster.nodes().stream().allMatch(node -> holdsLease(http, node)), patience, BETWEEN_LOOKS);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.drill;
 
+import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.OperatorCommand.DrillGuest;
 import dev.holdfast.core.message.OperatorCommand.RequestReplication;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
@@ -97,6 +98,6 @@ final class MoveDrill {
 
     private String waitsFor(String name) {
         GuestState guest = stage.state().guests().get(name);
-        return guest == null || guest.waiting() == null ? "" : ": " + guest.waiting().reason();
+        return guest == null || guest.waiting() == null ? "" : ": " + PlainReason.of(guest.waiting().reason());
     }
 }

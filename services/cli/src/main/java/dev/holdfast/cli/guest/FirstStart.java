@@ -3,6 +3,7 @@ package dev.holdfast.cli.guest;
 import dev.holdfast.cli.imports.TargetNode;
 import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cluster.config.Reach;
+import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
@@ -120,7 +121,7 @@ final class FirstStart {
             throw Failure.failed("%s does not start on %s: %s. Fix the cause, run './holdfast guest clear %s', then repeat this command"
                     .formatted(guest.name(), node.name(), errored.reason(), guest.name()));
         }
-        String reason = guest.waiting() == null ? null : guest.waiting().reason() + " " + guest.waiting().refused();
+        String reason = guest.waiting() == null ? null : PlainReason.of(guest.waiting().reason()) + " " + guest.waiting().refused();
         if (reason != null && !Objects.equals(reason, toldReason)) {
             screen.progress(guest.name() + " is waiting: " + reason);
             toldReason = reason;

@@ -2,6 +2,7 @@ package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.core.decide.Departure;
+import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -74,6 +75,6 @@ final class Drain {
     }
 
     private static String reason(GuestState guest) {
-        return guest.name() + (guest.waiting() == null ? "" : " (" + guest.waiting().reason() + ")");
+        return guest.name() + (guest.waiting() == null ? "" : " (" + PlainReason.of(guest.waiting().reason()) + ")");
     }
 }

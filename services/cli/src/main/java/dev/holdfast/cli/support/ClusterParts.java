@@ -96,8 +96,10 @@ final class ClusterParts {
         Optional<Answer> answer = resultOf(part.file(), part.answer());
         if (answer.isPresent()) {
             // A specification stays a file that 'guest add' reads.
-            String text = answer.get().out() + (part.file().endsWith(".yaml") ? "" : answer.get().err());
-            String about = "holdfast " + String.join(" ", part.command()) + ", exit code " + answer.get().code();
+            String text = answer.get().out()
+                    + (part.file().endsWith(".yaml") ? "" : answer.get().err());
+            String about = "holdfast " + String.join(" ", part.command()) + ", exit code "
+                    + answer.get().code();
             bundle.add(part.file(), about, secrets.masked(text.getBytes(StandardCharsets.UTF_8)));
         }
     }

@@ -36,7 +36,8 @@ final class Contents {
     /** With masked reasons: an error may quote a secret. */
     List<Missing> missing() {
         return missing.stream()
-                .map(each -> new Missing(each.part(), PlainText.line(secrets.masked(each.why()).replace('\n', ' '))))
+                .map(each -> new Missing(
+                        each.part(), PlainText.line(secrets.masked(each.why()).replace('\n', ' '))))
                 .toList();
     }
 
@@ -44,7 +45,12 @@ final class Contents {
         StringBuilder text = new StringBuilder("Holdfast support bundle\n\n");
         notes.forEach(note -> text.append(note).append('\n'));
         text.append("\nMissing:\n").append(missing.isEmpty() ? "  nothing\n" : "");
-        missing().forEach(each -> text.append("  ").append(each.part()).append(": ").append(each.why()).append('\n'));
+        missing()
+                .forEach(each -> text.append("  ")
+                        .append(each.part())
+                        .append(": ")
+                        .append(each.why())
+                        .append('\n'));
         text.append("\nIncluded:\n");
         files.forEach(file -> text.append("  ").append(file).append('\n'));
         return text.toString();

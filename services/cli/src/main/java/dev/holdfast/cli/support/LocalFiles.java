@@ -31,6 +31,7 @@ final class LocalFiles {
     /** A process that runs only some of a node's services is named after them. */
     private static final Pattern OWN_LOG =
             Pattern.compile("(-?(node|guard|supervisor|links|broker|heartbeat|quorum|recovery|replication))+\\.log");
+
     private static final Pattern GUEST_LOG = Pattern.compile("guest-[a-z0-9-]+\\.log");
 
     private final ClusterFolder folder;
@@ -53,7 +54,8 @@ final class LocalFiles {
     static List<String> nodesIn(ClusterFolder folder) {
         try (Stream<Path> all = Files.list(folder.root())) {
             return all.map(each -> each.getFileName().toString())
-                    .filter(name -> NODE.matcher(name).matches() && exists(folder.node(name).nodeYaml()))
+                    .filter(name -> NODE.matcher(name).matches()
+                            && exists(folder.node(name).nodeYaml()))
                     .toList();
         } catch (IOException | UncheckedIOException unreadable) {
             return List.of();
@@ -76,8 +78,10 @@ final class LocalFiles {
             if (exists(node.nodeYaml())) {
                 add(bundle, node.nodeYaml(), CONFIG_BYTES);
             }
-            findLogs(node.logs(), "Node " + name + " has no logs on this machine. If it runs on another machine, "
-                    + "run 'holdfast support' there too.");
+            findLogs(
+                    node.logs(),
+                    "Node " + name + " has no logs on this machine. If it runs on another machine, "
+                            + "run 'holdfast support' there too.");
         }
         if (exists(folder.links())) {
             findLogs(folder.links(), null);
@@ -117,8 +121,10 @@ final class LocalFiles {
         int share = selection.bytesPerLog();
         for (Path file : files) {
             if (room <= 0) {
-                contents.missing(nameOf(file), "The logs reached their limit of " + Size.of(selection.bytesOfAllLogs())
-                        + ". Give a smaller --log-size.");
+                contents.missing(
+                        nameOf(file),
+                        "The logs reached their limit of " + Size.of(selection.bytesOfAllLogs())
+                                + ". Give a smaller --log-size.");
                 return;
             }
             int allowed = (int) Math.min(share, room);
@@ -140,8 +146,8 @@ final class LocalFiles {
             contents.missing(nameOf(file), Reason.of(unreadable));
             return 0;
         }
-        String about = (tail.isCut() ? "newest part of " + Size.of(tail.size()) : "whole file")
-                + ", last changed " + tail.modified().truncatedTo(ChronoUnit.SECONDS);
+        String about = (tail.isCut() ? "newest part of " + Size.of(tail.size()) : "whole file") + ", last changed "
+                + tail.modified().truncatedTo(ChronoUnit.SECONDS);
         bundle.add(nameOf(file), about, tail.bytes());
         return tail.isCut() ? mostBytes : tail.bytes().length;
     }
@@ -151,7 +157,9 @@ final class LocalFiles {
     }
 
     private static List<Path> named(Pattern name, List<Path> files) {
-        return files.stream().filter(file -> name.matcher(file.getFileName().toString()).matches()).toList();
+        return files.stream()
+                .filter(file -> name.matcher(file.getFileName().toString()).matches())
+                .toList();
     }
 
     private static boolean exists(Path file) {

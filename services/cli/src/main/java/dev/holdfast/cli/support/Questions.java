@@ -28,8 +28,8 @@ final class Questions implements AutoCloseable {
     private static final int AT_ONCE = 4;
     private static final Duration END_WITHIN = Duration.ofSeconds(2);
 
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(AT_ONCE, Thread.ofPlatform().daemon().name("support-", 1).factory());
+    private final ExecutorService threads = Executors.newFixedThreadPool(
+            AT_ONCE, Thread.ofPlatform().daemon().name("support-", 1).factory());
     private final Duration timeout;
     private final long begun = System.nanoTime();
 

@@ -32,13 +32,16 @@ final class SecretSources {
     /** The passwords of the cluster's users, and the credentials in the files that the environment names. */
     static List<String> ofMachine(ClusterFolder folder, Map<String, String> environment) {
         List<String> found = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.secrets().folder(), "*.password")) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(folder.secrets().folder(), "*.password")) {
             files.forEach(file -> read(file.toString()).ifPresent(found::add));
         } catch (IOException none) {
             // A cluster without access control has no such folder.
         }
         read(environment.get("HOLDFAST_PASSWORD_FILE")).ifPresent(found::add);
-        read(environment.get(RegistryAccess.VARIABLE)).map(SecretSources::ofRegistryFile).ifPresent(found::addAll);
+        read(environment.get(RegistryAccess.VARIABLE))
+                .map(SecretSources::ofRegistryFile)
+                .ifPresent(found::addAll);
         return found;
     }
 
@@ -59,7 +62,8 @@ final class SecretSources {
         String ofProbe = spec.probe() instanceof ProbeSpec.Sql sql ? sql.password() : null;
         Stream.concat(spec.environment().values().stream(), Stream.ofNullable(ofProbe))
                 .filter(value -> value.startsWith(Passwords.IN_FILE))
-                .forEach(value -> read(value.substring(Passwords.IN_FILE.length())).ifPresent(found::add));
+                .forEach(value ->
+                        read(value.substring(Passwords.IN_FILE.length())).ifPresent(found::add));
         return found;
     }
 

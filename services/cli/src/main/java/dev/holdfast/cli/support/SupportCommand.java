@@ -102,7 +102,8 @@ public final class SupportCommand extends Verb implements TopCommand {
                 new ClusterFolder(isAnywhere() || !Files.isDirectory(NodeHere.FOLDERS) ? newData() : NodeHere.FOLDERS);
         Optional<ClusterConfig> config = configIn(folder);
         SecretSources.ofMachine(folder, System.getenv()).forEach(secrets::add);
-        config.flatMap(ClusterConfig::registryUrl).ifPresent(url -> SecretSources.of(url).forEach(secrets::add));
+        config.flatMap(ClusterConfig::registryUrl)
+                .ifPresent(url -> SecretSources.of(url).forEach(secrets::add));
         String host = Host.name();
         Path target = file != null ? file : defaultFile(host, now);
         describe(config, folder, host, now);
@@ -139,7 +140,8 @@ public final class SupportCommand extends Verb implements TopCommand {
         try {
             return Optional.of(config());
         } catch (Failure | UncheckedIOException unusable) {
-            if (!Files.exists(folder.clusterYaml()) && LocalFiles.nodesIn(folder).isEmpty()) {
+            if (!Files.exists(folder.clusterYaml())
+                    && LocalFiles.nodesIn(folder).isEmpty()) {
                 throw unusable;
             }
             return Optional.empty();
@@ -157,9 +159,10 @@ public final class SupportCommand extends Verb implements TopCommand {
         contents.note("");
         contents.note("The logs are from this machine only. Each other machine needs its own run.");
         contents.note("Passwords are masked. Keys, certificates and volumes are not included.");
-        contents.note(withGuestLogs
-                ? "WARNING: The guests' own logs are included. They may hold personal data."
-                : "The guests' own logs are not included. --with-guest-logs includes them.");
+        contents.note(
+                withGuestLogs
+                        ? "WARNING: The guests' own logs are included. They may hold personal data."
+                        : "The guests' own logs are not included. --with-guest-logs includes them.");
     }
 
     private byte[] version() {
@@ -178,10 +181,11 @@ public final class SupportCommand extends Verb implements TopCommand {
 
     private List<GuestSpec> specifications() {
         try (ClusterAccess access = access()) {
-            return new StateReader(access).read().stream()
-                    .flatMap(present -> present.state().guests().values().stream())
-                    .map(GuestState::spec)
-                    .toList();
+            return new StateReader(access)
+                    .read().stream()
+                            .flatMap(present -> present.state().guests().values().stream())
+                            .map(GuestState::spec)
+                            .toList();
         }
     }
 
@@ -190,17 +194,22 @@ public final class SupportCommand extends Verb implements TopCommand {
         missing.stream()
                 .map(Contents.Missing::why)
                 .distinct()
-                .forEach(why -> screen().progress("Missing " + missing.stream()
-                        .filter(each -> each.why().equals(why))
-                        .map(Contents.Missing::part)
-                        .collect(Collectors.joining(", ")) + ": " + why));
+                .forEach(why -> screen().progress("Missing "
+                        + missing.stream()
+                                .filter(each -> each.why().equals(why))
+                                .map(Contents.Missing::part)
+                                .collect(Collectors.joining(", "))
+                        + ": " + why));
         screen().result(
-                "Wrote " + target + " (" + Size.of(bytes) + "). Read it before you send it; start with "
-                        + Contents.FILE + ".",
-                Fields.of("file", target.toString())
-                        .and("bytes", bytes)
-                        .and("missing", missing.stream()
-                                .map(each -> Fields.of("part", each.part()).and("why", each.why()))
-                                .toList()));
+                        "Wrote " + target + " (" + Size.of(bytes) + "). Read it before you send it; start with "
+                                + Contents.FILE + ".",
+                        Fields.of("file", target.toString())
+                                .and("bytes", bytes)
+                                .and(
+                                        "missing",
+                                        missing.stream()
+                                                .map(each -> Fields.of("part", each.part())
+                                                        .and("why", each.why()))
+                                                .toList()));
     }
 }

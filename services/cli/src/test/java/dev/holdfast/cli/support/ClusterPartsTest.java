@@ -53,7 +53,9 @@ class ClusterPartsTest {
         assertThat(files.get("status.txt")).contains(Outages.GUEST);
         Path unpacked = Files.writeString(
                 folder.resolve("unpacked.journal"), files.get("cluster.journal"), StandardCharsets.ISO_8859_1);
-        assertThat(Answer.of(Holdfast.commandLine(), List.of("replay", "--file=" + unpacked)).code()).isZero();
+        assertThat(Answer.of(Holdfast.commandLine(), List.of("replay", "--file=" + unpacked))
+                        .code())
+                .isZero();
         assertThat(contents.missing())
                 .allMatch(each -> each.why().contains(folder.toString()))
                 .extracting(Contents.Missing::part)
@@ -71,10 +73,12 @@ class ClusterPartsTest {
 
     @Test
     void aClusterThatNeverAnswersIsAskedNothingMoreAfterTheDeadline() throws IOException {
-        Map<String, String> files = collect(() -> {
-            new CountDownLatch(1).await();
-            return List.of();
-        }, Duration.ofMillis(50));
+        Map<String, String> files = collect(
+                () -> {
+                    new CountDownLatch(1).await();
+                    return List.of();
+                },
+                Duration.ofMillis(50));
 
         assertThat(asked).isSubsetOf("status", "doctor");
         assertThat(files.get("contents.txt")).contains("events.txt: No answer within 50 ms");
@@ -87,13 +91,18 @@ class ClusterPartsTest {
         collect(() -> Collections.nCopies(20, guest), Duration.ofMinutes(5));
 
         assertThat(Collections.frequency(asked, "guest")).isLessThan(5);
-        assertThat(contents.missing()).filteredOn(each -> each.part().startsWith("guests/")).hasSize(20);
+        assertThat(contents.missing())
+                .filteredOn(each -> each.part().startsWith("guests/"))
+                .hasSize(20);
     }
 
     @Test
     void aJournalAboveTheLimitIsLeftOut() throws IOException {
-        assertThat(JournalSlice.objection(journal, Files.size(journal), secrets)).isEmpty();
-        assertThat(JournalSlice.objection(journal, Files.size(journal) - 1, secrets).orElseThrow()).contains("--since");
+        assertThat(JournalSlice.objection(journal, Files.size(journal), secrets))
+                .isEmpty();
+        assertThat(JournalSlice.objection(journal, Files.size(journal) - 1, secrets)
+                        .orElseThrow())
+                .contains("--since");
     }
 
     @Test
@@ -108,9 +117,11 @@ class ClusterPartsTest {
 
         assertThat(SecretSources.of(guest("written-openly"))).containsExactly("written-openly");
         assertThat(SecretSources.of(guest("secret-file:" + ofGuest))).containsExactly("of-the-guest");
-        assertThat(SecretSources.ofMachine(new ClusterFolder(folder), Map.of(
-                        "HOLDFAST_PASSWORD_FILE", ofUser.toString(),
-                        "HOLDFAST_REGISTRY_CONFIG", ofRegistry.toString())))
+        assertThat(SecretSources.ofMachine(
+                        new ClusterFolder(folder),
+                        Map.of(
+                                "HOLDFAST_PASSWORD_FILE", ofUser.toString(),
+                                "HOLDFAST_REGISTRY_CONFIG", ofRegistry.toString())))
                 .containsExactlyInAnyOrder("of-the-user", "of-the-registry", "of-the-bearer");
     }
 

@@ -55,30 +55,59 @@ class SupportCommandTest {
 
         assertThat(answer.code()).as(answer.err()).isZero();
         Map<String, String> files = Zips.read(zip);
-        assertThat(files).containsOnlyKeys("contents.txt", "version.txt", "doctor.txt", "cluster.yaml",
-                "a/node.yaml", "a/logs/node.log", "b/node.yaml", "b/logs/node.log");
+        assertThat(files)
+                .containsOnlyKeys(
+                        "contents.txt",
+                        "version.txt",
+                        "doctor.txt",
+                        "cluster.yaml",
+                        "a/node.yaml",
+                        "a/logs/node.log",
+                        "b/node.yaml",
+                        "b/logs/node.log");
         assertThat(files.get("version.txt")).startsWith("holdfast ").contains("Java ");
         assertThat(files.get("doctor.txt")).contains("FAIL");
         assertThat(files.get("contents.txt"))
                 .contains("Cluster: clinic", "Written: 20", "specifications could not be read")
-                .contains(files.keySet().stream().filter(name -> !name.equals("contents.txt")).toList())
+                .contains(files.keySet().stream()
+                        .filter(name -> !name.equals("contents.txt"))
+                        .toList())
                 .containsPattern("cluster.journal: .*is down")
                 .containsPattern("c/logs/: .*another machine");
         JsonNode result = new ObjectMapper().readTree(answer.out());
         assertThat(result.get("file").asText()).isEqualTo(zip.toString());
         assertThat(result.get("bytes").asLong()).isEqualTo(Files.size(zip));
-        assertThat(result.get("missing").findValuesAsText("part")).containsExactlyInAnyOrder(
-                "status.txt", "settings.txt", "replicas.txt", "events.txt", "guests/", "cluster.journal", "c/logs/");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(zip))).isEqualTo("rw-------");
+        assertThat(result.get("missing").findValuesAsText("part"))
+                .containsExactlyInAnyOrder(
+                        "status.txt",
+                        "settings.txt",
+                        "replicas.txt",
+                        "events.txt",
+                        "guests/",
+                        "cluster.journal",
+                        "c/logs/");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(zip)))
+                .isEqualTo("rw-------");
         assertThat(out.toFile().list()).containsExactly("support.zip");
     }
 
     @Test
     void noSecretIsAnywhereInTheFileOrOnTheScreen() throws IOException {
-        for (String file : List.of("security/authority.key", "security/administrator.pem", "a/security/node.key",
-                "a/machine/replication-key", "a/volumes/db/live/node.log", "a/kafka/guest.specs-0/0.log",
-                "a/run/node.log", "a/memories/db", "a/logs/guest-db.log", "a/logs/guest-db.log.1", "a/logs/dump.log",
-                "a/logs/heap.hprof", "links/control", "notes.txt")) {
+        for (String file : List.of(
+                "security/authority.key",
+                "security/administrator.pem",
+                "a/security/node.key",
+                "a/machine/replication-key",
+                "a/volumes/db/live/node.log",
+                "a/kafka/guest.specs-0/0.log",
+                "a/run/node.log",
+                "a/memories/db",
+                "a/logs/guest-db.log",
+                "a/logs/guest-db.log.1",
+                "a/logs/dump.log",
+                "a/logs/heap.hprof",
+                "links/control",
+                "notes.txt")) {
             write(file, "LEAK in " + file);
         }
         write("security/operator.password", "LEAK-operator\n");
@@ -99,7 +128,9 @@ class SupportCommandTest {
 
         Map<String, String> files = Zips.read(zip);
         assertThat(files + answer.out() + answer.err()).doesNotContain("LEAK");
-        assertThat(files.get("a/logs/guard.log")).startsWith("login with (masked) failed\n").endsWith("the end\n");
+        assertThat(files.get("a/logs/guard.log"))
+                .startsWith("login with (masked) failed\n")
+                .endsWith("the end\n");
         assertThat(files.get("cluster.yaml")).contains("https://(masked)@registry.invalid");
         assertThat(files.get("contents.txt")).containsPattern("a/logs/supervisor.log: .*symbolic link");
     }

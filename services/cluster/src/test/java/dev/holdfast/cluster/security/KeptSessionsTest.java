@@ -30,7 +30,9 @@ class KeptSessionsTest {
     void configure(@TempDir Path root) throws IOException {
         secrets = TestSecrets.create(root);
         node = secrets.machine("b");
-        tls.configure(new ConfigDef().withClientSslSupport().parse(node.of(ServiceName.BROKER).settings()));
+        tls.configure(new ConfigDef()
+                .withClientSslSupport()
+                .parse(node.of(ServiceName.BROKER).settings()));
         first = tls.keystore();
     }
 
@@ -53,6 +55,8 @@ class KeptSessionsTest {
 
     @Test
     void aMachineThatIsShutOutEndsThem() throws IOException {
+        secrets.machine("a");
+
         apply(node.accessList().withShutOut("a", secrets.keyOf("a")));
 
         assertThat(tls.keystore()).isNotSameAs(first);

@@ -18,7 +18,10 @@ public final class GuestRunner {
 
     /** Refusals of the guard after which it is certain that nothing was started, and that say nothing of the guest. */
     private static final Set<Refusal> NOT_EVEN_TRIED = Set.of(
-            Refusal.NOT_ARMED, Refusal.EXPIRED, Refusal.OTHER_INCARNATION, Refusal.ALREADY_RUNNING,
+            Refusal.NOT_ARMED,
+            Refusal.EXPIRED,
+            Refusal.OTHER_INCARNATION,
+            Refusal.ALREADY_RUNNING,
             Refusal.GUARD_ENDING);
 
     /** Refusals after which the guest may be running. Nothing is reported: the end of this incarnation settles it. */
@@ -47,7 +50,7 @@ public final class GuestRunner {
         switch (rule.apply(order, duty.facts(floor, permit.leaseHeld(), permit.guardArmed()))) {
             case Verdict.Start _ -> host.after(GuestHost.Step.ACCEPTED, () -> announce(order));
             case Verdict.Refuse refuse -> refuse(order, floor, refuse.reason());
-            case Verdict.NotMine _ -> { }
+            case Verdict.NotMine _ -> {}
             case Verdict.Repeated _ -> takeOver(order);
         }
     }
@@ -117,7 +120,7 @@ public final class GuestRunner {
         switch (duty.stopping(order)) {
             case Stopping.StopIt(StartGuest present) -> host.stop(order, present);
             case Stopping.LookFor() -> stopUnknown(order);
-            case Stopping.NotMine() -> { }
+            case Stopping.NotMine() -> {}
         }
     }
 

@@ -47,16 +47,19 @@ final class CarrierHistory {
         }
         seen = next;
         return new Look(
-                found.stream().map(each -> each.with(next.get(each.names()).carrier())).toList(),
+                found.stream()
+                        .map(each -> each.with(next.get(each.names()).carrier()))
+                        .toList(),
                 isLost && mayHurry(now));
     }
 
     private Seen after(Seen before, HostInterface found, Duration now) {
         boolean waitsLonger = before.carrier() == Carrier.DROPPED && isBridge.test(found);
-        Carrier carrier = before.carrier().next(
-                found.carrier().isPresent(),
-                now.minus(before.since()),
-                waitsLonger ? Carrier.BRIDGE_DOWN_AFTER : Carrier.DOWN_AFTER);
+        Carrier carrier = before.carrier()
+                .next(
+                        found.carrier().isPresent(),
+                        now.minus(before.since()),
+                        waitsLonger ? Carrier.BRIDGE_DOWN_AFTER : Carrier.DOWN_AFTER);
         if (carrier == before.carrier()) {
             return before;
         }

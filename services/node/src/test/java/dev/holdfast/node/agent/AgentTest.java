@@ -149,7 +149,9 @@ class AgentTest {
         agent.stop("asked");
         timer.user.get().join();
 
-        assertThat(node.guard.calls).containsSubsequence("endGuests", "disarm", "close").containsOnlyOnce("begin");
+        assertThat(node.guard.calls)
+                .containsSubsequence("endGuests", "disarm", "close")
+                .containsOnlyOnce("begin");
         assertThat(node.log.all(Lapsed.class)).extracting(Lapsed::reason).containsOnly(Lapsed.Reason.STOPPED);
         assertThat(agent.isBroken()).isFalse();
     }
@@ -180,6 +182,7 @@ class AgentTest {
         private final Semaphore resume = new Semaphore(0);
         /** The agent's thread. */
         private final CompletableFuture<Thread> user = new CompletableFuture<>();
+
         private volatile long nanos;
 
         @Override

@@ -177,7 +177,8 @@ class LifeTest {
     void r3ALapseHasTheGuardKillTheGuestsBeforeItIsWrittenToTheLog() throws Exception {
         beginAndArm();
         List<String> steps = new ArrayList<>();
-        node.guard.onCall = call -> steps.add(call + " after " + node.log.all(Lapsed.class).size() + " records");
+        node.guard.onCall =
+                call -> steps.add(call + " after " + node.log.all(Lapsed.class).size() + " records");
 
         node.outliveLease();
 
@@ -238,7 +239,9 @@ class LifeTest {
         life.take(TestNode.settings(3, "cluster-2", topicId, Timing.CAREFUL));
         life.take(TestNode.settings(2, "cluster-1", topicId, Timing.DEFAULT));
 
-        assertThat(node.log.await(Heartbeat.class, beat -> beat.settingsVersion() > 1).lease())
+        assertThat(node.log
+                        .await(Heartbeat.class, beat -> beat.settingsVersion() > 1)
+                        .lease())
                 .isEqualTo(Timing.DEFAULT.lease());
     }
 

@@ -27,7 +27,8 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     /** The next answers to {@link #status}. After them nothing is alive. */
     final Queue<GuardStatus> statuses = new ConcurrentLinkedQueue<>();
     /** Gets the name of each noted call as it arrives. */
-    volatile Consumer<String> onCall = name -> { };
+    volatile Consumer<String> onCall = name -> {};
+
     volatile GuardListener listener;
     volatile PresentIncarnation present;
     volatile Map<String, Long> running = Map.of();

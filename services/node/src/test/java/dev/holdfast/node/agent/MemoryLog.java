@@ -76,8 +76,17 @@ final class MemoryLog implements KafkaClients {
     private synchronized long append(ProducerRecord<byte[], byte[]> sent) {
         List<ConsumerRecord<byte[], byte[]>> records = records(sent.topic());
         records.add(new ConsumerRecord<>(
-                sent.topic(), 0, records.size(), 0L, TimestampType.CREATE_TIME, 0, 0, sent.key(), sent.value(),
-                sent.headers(), Optional.empty()));
+                sent.topic(),
+                0,
+                records.size(),
+                0L,
+                TimestampType.CREATE_TIME,
+                0,
+                0,
+                sent.key(),
+                sent.value(),
+                sent.headers(),
+                Optional.empty()));
         notifyAll();
         return records.size() - 1;
     }
@@ -87,8 +96,8 @@ final class MemoryLog implements KafkaClients {
     }
 
     private synchronized Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
-        return partitions.stream()
-                .collect(Collectors.toMap(Function.identity(), each -> (long) records(each.topic()).size()));
+        return partitions.stream().collect(Collectors.toMap(Function.identity(), each ->
+                (long) records(each.topic()).size()));
     }
 
     @Override
@@ -117,9 +126,10 @@ final class MemoryLog implements KafkaClients {
         String name = TopicCatalogue.NODE_HEARTBEATS.name();
         TopicDescription topic = new TopicDescription(name, false, List.of(), null, TOPIC_ID);
         DescribeTopicsResult described =
-                new DescribeTopicsResult(null, Map.of(name, KafkaFuture.completedFuture(topic))) { };
+                new DescribeTopicsResult(null, Map.of(name, KafkaFuture.completedFuture(topic))) {};
         return (Admin) Proxy.newProxyInstance(
-                Admin.class.getClassLoader(), new Class<?>[] {Admin.class},
+                Admin.class.getClassLoader(),
+                new Class<?>[] {Admin.class},
                 (proxy, method, arguments) -> method.getName().equals("describeTopics") ? described : null);
     }
 

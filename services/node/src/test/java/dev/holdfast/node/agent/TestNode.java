@@ -34,15 +34,31 @@ final class TestNode {
         file = new IncarnationFile(folder);
         around = new Surroundings(
                 new AgentFacts("cluster-1", "a", "127.0.0.1", "machine-1", BOOT, folder, folder, folder, folder, null),
-                log, MemoryLog.DECODER, service -> MemoryLog.ENCODER, LeaseClock.startingNow(() -> now),
-                WitnessClock.startingAt(now, () -> now), now, new GuardWatch(), settings -> { }, () -> null,
-                () -> null, Optional::empty, took -> { });
+                log,
+                MemoryLog.DECODER,
+                service -> MemoryLog.ENCODER,
+                LeaseClock.startingNow(() -> now),
+                WitnessClock.startingAt(now, () -> now),
+                now,
+                new GuardWatch(),
+                settings -> {},
+                () -> null,
+                () -> null,
+                Optional::empty,
+                took -> {});
     }
 
     static ClusterSettings settings(long version, String cluster, String topicId, Timing timing) {
         return new ClusterSettings(
-                version, cluster, topicId, List.of("a", "b", "c"), timing, ClusterSettings.COLD_START_WAIT,
-                ClusterSettings.SUSPECT_ROUNDS, "test", "test");
+                version,
+                cluster,
+                topicId,
+                List.of("a", "b", "c"),
+                timing,
+                ClusterSettings.COLD_START_WAIT,
+                ClusterSettings.SUSPECT_ROUNDS,
+                "test",
+                "test");
     }
 
     /** Moves the clocks to the end of every lease granted so far. */
@@ -53,9 +69,26 @@ final class TestNode {
 
     /** Puts the first heartbeat of that incarnation on the log. */
     void putHeartbeat(String node, Incarnation incarnation) {
-        log.put(TopicCatalogue.NODE_HEARTBEATS, node, new Heartbeat(
-                node, SETTINGS.heartbeatTopicId(), incarnation, BOOT, 1, Map.of(), 0, -1, Duration.ZERO,
-                Timing.FAST.lease(), Timing.FAST.wd(), "process", 1, Map.of(), null, null));
+        log.put(
+                TopicCatalogue.NODE_HEARTBEATS,
+                node,
+                new Heartbeat(
+                        node,
+                        SETTINGS.heartbeatTopicId(),
+                        incarnation,
+                        BOOT,
+                        1,
+                        Map.of(),
+                        0,
+                        -1,
+                        Duration.ZERO,
+                        Timing.FAST.lease(),
+                        Timing.FAST.wd(),
+                        "process",
+                        1,
+                        Map.of(),
+                        null,
+                        null));
     }
 
     void file(String bootId, Incarnation incarnation) throws IOException {

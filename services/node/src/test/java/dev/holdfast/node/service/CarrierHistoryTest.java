@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class CarrierHistoryTest {
 
-    private final CarrierHistory history = new CarrierHistory(found -> found.names().contains("br0"));
+    private final CarrierHistory history =
+            new CarrierHistory(found -> found.names().contains("br0"));
 
     @Test
     void aLossIsUrgentAtOnceAndAgainWhenGuestsAreToLeave() {

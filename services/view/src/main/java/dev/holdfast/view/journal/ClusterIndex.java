@@ -33,7 +33,8 @@ final class ClusterIndex {
      */
     static History.Indexed open(ClusterAccess access, Consumer<byte[], byte[]> consumer, Duration patience) {
         StateReader published = new StateReader(access);
-        long newest = published.read().map(present -> present.state().decisions()).orElse(0L);
+        long newest =
+                published.read().map(present -> present.state().decisions()).orElse(0L);
         long entries = published.journalHead().map(JournalHead::entries).orElse(0L);
         long begun = System.nanoTime();
         while (true) {

@@ -27,6 +27,7 @@ final class TopicLog implements JournalLog {
     private final long end;
     /** Polled records after the end of the last read. A read that goes on from there needs no seek. */
     private final Deque<Stored> ahead = new ArrayDeque<>();
+
     private long readUpTo = -1;
 
     /** @param consumer of committed records */
@@ -34,7 +35,8 @@ final class TopicLog implements JournalLog {
         this.consumer = consumer;
         consumer.assign(List.of(JOURNAL));
         this.begin = asked(() -> consumer.beginningOffsets(List.of(JOURNAL)).get(JOURNAL));
-        this.end = Math.max(begin, asked(() -> consumer.endOffsets(List.of(JOURNAL)).get(JOURNAL)));
+        this.end = Math.max(
+                begin, asked(() -> consumer.endOffsets(List.of(JOURNAL)).get(JOURNAL)));
     }
 
     @Override

@@ -25,7 +25,8 @@ class TopicLogTest {
             long from = position(JOURNAL);
             long to = Math.min(from + 7, 100);
             seek(JOURNAL, to);
-            List<ConsumerRecord<byte[], byte[]>> records = LongStream.range(from, to).filter(offset -> offset % 2 == 0)
+            List<ConsumerRecord<byte[], byte[]>> records = LongStream.range(from, to)
+                    .filter(offset -> offset % 2 == 0)
                     .mapToObj(offset -> new ConsumerRecord<byte[], byte[]>(JOURNAL.topic(), 0, offset, null, null))
                     .toList();
             return new ConsumerRecords<>(Map.of(JOURNAL, records), Map.of());
