@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a guest's specification comes to on this node: the program that the guard starts.
@@ -28,6 +30,8 @@ import java.util.Map;
  * @param memory that a virtual machine goes on with; null for none
  */
 record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuestProgram.class);
 
     /**
      * @throws InvalidGuestSpec if a placeholder has no value here, or this node does not know its account
@@ -40,10 +44,14 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
                 : machine(order, node);
     }
 
-    /** It was not started. */
-    void close() throws IOException {
-        if (memory != null) {
-            memory.close();
+    /** The guard did not confirm its start. Never fails, because the guest may be running all the same. */
+    void close() {
+        try {
+            if (memory != null) {
+                memory.close();
+            }
+        } catch (IOException failed) {
+            LOG.warn("Cannot close the saved memory of a virtual machine: {}", failed.getMessage());
         }
     }
 

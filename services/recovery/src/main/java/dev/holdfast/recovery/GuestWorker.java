@@ -27,8 +27,12 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -45,6 +49,9 @@ final class GuestWorker implements AutoCloseable {
     /** It is read all the time; only right after the node's start is it behind. */
     private static final Duration LOG_READ_WITHIN = Duration.ofSeconds(10);
 
+    /** The guard reads the whole process table for each look. */
+    private static final long LOOK_AGAIN_MILLIS = 200;
+
     private final String guest;
     private final NodeFacts node;
     private final ProcessTable guard;
@@ -52,6 +59,7 @@ final class GuestWorker implements AutoCloseable {
     private final Consumer<GuestReport> reports;
     private final Supplier<Duration> clock;
     private final ExecutorService thread;
+    private final Executor afterPause;
     private final GuestDuty duty;
     private final GuestRunner runner;
     private final VolumeAge age;
@@ -72,10 +80,14 @@ final class GuestWorker implements AutoCloseable {
             ReportWriter<GuestReport> reports,
             Supplier<Duration> clock) {
         this(guest, node, new ProcessTable.OfGuard(guard), floors, running, reports::file, clock,
-                Executors.newSingleThreadExecutor(Thread.ofPlatform().name("guest-" + guest).daemon().factory()));
+                Executors.newSingleThreadExecutor(Thread.ofPlatform().name("guest-" + guest).daemon().factory()),
+                CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
     }
 
-    /** @param thread runs one task after the other; closed with this */
+    /**
+     * @param thread runs one task after the other; closed with this
+     * @param afterPause runs a task after a short pause, in any thread
+     */
     GuestWorker(
             String guest,
             NodeFacts node,
@@ -84,7 +96,8 @@ final class GuestWorker implements AutoCloseable {
             RunningGuests running,
             Consumer<GuestReport> reports,
             Supplier<Duration> clock,
-            ExecutorService thread) {
+            ExecutorService thread,
+            Executor afterPause) {
         this.guest = guest;
         this.node = node;
         this.guard = guard;
@@ -95,6 +108,7 @@ final class GuestWorker implements AutoCloseable {
         this.runner = new GuestRunner(duty, StartRule::judge, new Host());
         this.age = new VolumeAge(node, LOG_READ_WITHIN);
         this.thread = thread;
+        this.afterPause = afterPause;
     }
 
     void onStart(StartGuest order) {
@@ -349,7 +363,13 @@ final class GuestWorker implements AutoCloseable {
 
         @Override
         public void later(Runnable task) {
-            thread.execute(task);
+            afterPause.execute(() -> {
+                try {
+                    thread.execute(task);
+                } catch (RejectedExecutionException closed) {
+                    // The next worker reads the orders again.
+                }
+            });
         }
     }
 }

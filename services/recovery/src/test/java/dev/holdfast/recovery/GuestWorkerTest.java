@@ -2,81 +2,28 @@ package dev.holdfast.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
-import dev.holdfast.core.guest.Placeholders;
-import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
-import dev.holdfast.core.message.GuestReport;
-import dev.holdfast.core.message.GuestReport.GuestHealth;
 import dev.holdfast.core.message.GuestReport.GuestStarted;
 import dev.holdfast.core.message.GuestReport.GuestStopped;
 import dev.holdfast.core.message.GuestReport.StartFailed;
 import dev.holdfast.core.message.GuestReport.StopFailed;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.protocol.Exit;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rule R9 on a node, with real floor files. Each step waits until the worker's thread has done it. */
-@Timeout(120)
-class GuestWorkerTest {
-
-    private static final Incarnation NOW = new Incarnation(2, 1);
-    private static final long EPOCH = 7;
-
-    @TempDir
-    private Path folder;
-
-    private final MemoryProcesses processes = new MemoryProcesses();
-    /** All but those of the probe, which come at any time. */
-    private final List<GuestReport> reports = new ArrayList<>();
-
-    private final CompletableFuture<GuestHealth> answers = new CompletableFuture<>();
-    private ServerSocket service;
-    private RunningGuests running;
-    private ExecutorService thread;
-    private GuestWorker worker;
-    private boolean armed = true;
-
-    @BeforeEach
-    void begin() throws IOException {
-        service = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-        newWorker(Map.of());
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        worker.close();
-        service.close();
-    }
+/** Rule R9 on a node. */
+class GuestWorkerTest extends WorkerFixture {
 
     @Test
     void r9TheFloorIsOnDiskAndHeartbeatsNameTheGuestBeforeItStarts() {
@@ -348,109 +295,5 @@ class GuestWorkerTest {
         start(EPOCH);
 
         assertThat(answers.get().epoch()).isEqualTo(EPOCH);
-    }
-
-    private void newWorker(Map<String, Long> alive) {
-        NodeFacts node = new NodeFacts(
-                "a",
-                NOW,
-                folder,
-                new PromotedVolumes(EPOCH, null),
-                folder,
-                "machine",
-                folder.resolve("logs"),
-                start -> new Placeholders(
-                        "db", "/", "127.0.0.1", service.getLocalPort(), "a", start.epoch(), "java", "lib", null),
-                guest -> Optional.empty(),
-                List::of,
-                null,
-                () -> armed);
-        running = new RunningGuests(alive, all -> {});
-        thread = Executors.newSingleThreadExecutor();
-        worker = new GuestWorker(
-                "db", node, processes, new FloorFile(folder), running, this::take, () -> Duration.ZERO, thread);
-    }
-
-    private void take(GuestReport report) {
-        if (!(report instanceof GuestHealth health)) {
-            reports.add(report);
-        } else if (health.answering()) {
-            answers.complete(health);
-        }
-    }
-
-    /** A new process of the service knows only the floor files and the guard's table. */
-    private void restartRecovery() {
-        worker.close();
-        newWorker(
-                processes.alive.isEmpty()
-                        ? Map.of()
-                        : Map.of("db", processes.alive.getFirst().epoch()));
-    }
-
-    private void givenARunningGuest() {
-        start(EPOCH);
-        only(GuestStarted.class);
-        reports.clear();
-    }
-
-    private void start(long epoch) {
-        worker.onStart(new StartGuest("db", epoch, "a", NOW, true, spec(VolumeKind.ANY)));
-        awaitWorker();
-    }
-
-    private void stop(long epoch) {
-        worker.onStop(stopOrder(epoch));
-        awaitWorker();
-    }
-
-    private void exit(long epoch) {
-        worker.onExit(epoch, new Exit(1, 0));
-        awaitWorker();
-    }
-
-    private void awaitWorker() {
-        CompletableFuture.runAsync(() -> {}, thread).join();
-    }
-
-    private long floor() {
-        try {
-            return new FloorFile(folder).of("db");
-        } catch (IOException unreadable) {
-            throw new AssertionError(unreadable);
-        }
-    }
-
-    private void assertRefused(String reason) {
-        assertThat(processes.startedEpochs).isEmpty();
-        assertThat(running.now()).isEmpty();
-        assertThat(only(StartFailed.class).refused()).isTrue();
-        assertThat(only(StartFailed.class).reason()).contains(reason);
-    }
-
-    private <T extends GuestReport> T only(Class<T> type) {
-        assertThat(reports).hasExactlyElementsOfTypes(type);
-        return type.cast(reports.getFirst());
-    }
-
-    private static StopGuest stopOrder(long epoch) {
-        return new StopGuest("db", epoch, "a", NOW, false, "asked");
-    }
-
-    private GuestSpec spec(VolumeKind volume) {
-        return new GuestSpec(
-                "db",
-                List.of("/bin/db"),
-                Map.of(),
-                volume,
-                null,
-                service.getLocalPort(),
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT,
-                null,
-                RequestedState.STARTED,
-                NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
     }
 }

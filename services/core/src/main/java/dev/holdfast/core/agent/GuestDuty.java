@@ -125,11 +125,13 @@ public final class GuestDuty {
 
     /** An order is never met with silence: what is not here and can never be started here is stopped. */
     public Optional<GuestReport> nothingRuns(StopGuest order, long floor, boolean notHere) {
-        return order.epoch() <= Math.max(floor, over) && notHere
-                ? Optional.of(new GuestReport.GuestStopped(
-                        guest, order.epoch(), node, incarnation, clock.get(), true,
-                        order.reason() + ", nothing of that epoch runs here"))
-                : Optional.empty();
+        if (order.epoch() > Math.max(floor, over) || !notHere) {
+            return Optional.empty();
+        }
+        running.isDead(guest, order.epoch());
+        return Optional.of(new GuestReport.GuestStopped(
+                guest, order.epoch(), node, incarnation, clock.get(), true,
+                order.reason() + ", nothing of that epoch runs here"));
     }
 
     /** Its death is verified, and its floor filed: under that epoch it never runs again. */

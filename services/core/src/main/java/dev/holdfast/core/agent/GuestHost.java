@@ -74,7 +74,7 @@ public interface GuestHost {
     /** Something went wrong that no report covers. */
     void warn(String message);
 
-    /** Runs the task after the orders that are already waiting. */
+    /** Runs the task after a short pause, in turn with the orders. */
     void later(Runnable task);
 
     /** Goes on with a start. No other order for the guest may be handled in between. */

@@ -24,12 +24,16 @@ public final class GuestRunner {
             Refusal.ALREADY_RUNNING,
             Refusal.GUARD_ENDING);
 
-    /** Refusals after which the guest may be running. Nothing is reported: the end of this incarnation settles it. */
+    /** Refusals after which the guest may be running. Nothing is reported until the guard says whether it is. */
     private static final Set<Refusal> UNKNOWN = Set.of(Refusal.NO_ANSWER, Refusal.CONNECTION_LOST);
 
     private final GuestDuty duty;
     private final BiFunction<StartGuest, StartRule.Facts, Verdict> rule;
     private final GuestHost host;
+    /** A run that the guard may hold, and that is reported neither as started nor as ended; null for none. */
+    private StartGuest unconfirmed;
+    /** The first stop of that run; null for none. */
+    private StopGuest waitingStop;
 
     /** @param rule {@link StartRule#judge}, except in a simulation of a known mistake */
     public GuestRunner(GuestDuty duty, BiFunction<StartGuest, StartRule.Facts, Verdict> rule, GuestHost host) {
@@ -56,6 +60,8 @@ public final class GuestRunner {
     }
 
     private void announce(StartGuest order) {
+        // The start rule allows no start while an older run is named, so that one is over.
+        endLooking();
         duty.launching(order);
         host.after(GuestHost.Step.ANNOUNCED, () -> launch(order));
     }
@@ -88,17 +94,41 @@ public final class GuestRunner {
      * guest, or says that nothing of it is left.
      */
     private void takeOver(StartGuest order) {
-        if (duty.present() != null) {
+        if (duty.present() == null && unconfirmed == null) {
+            unconfirmed = order;
+            lookFor(order);
+        }
+    }
+
+    /** Looks until the run is there or gone. The guard takes requests in order, so a start that it lacks is over. */
+    private void lookFor(StartGuest order) {
+        if (unconfirmed != order) {
             return;
         }
+        StopGuest stop = waitingStop;
         switch (host.find(order.epoch())) {
-            case Presence.Running(long pid) -> host.adopt(order, pid);
-            case Presence.Changing() -> host.later(() -> takeOver(order));
-            case Presence.Absent() ->
-                host.fileEnd(duty.stopped(order.epoch(), false, "nothing of it runs here any more"));
-            case Presence.Unknown(String why) ->
+            case Presence.Running(long pid) -> {
+                endLooking();
+                host.adopt(order, pid);
+                if (stop != null) {
+                    stop(stop);
+                }
+            }
+            case Presence.Absent() -> {
+                endLooking();
+                host.fileEnd(duty.stopped(order.epoch(), stop != null, "nothing of it runs here any more"));
+            }
+            case Presence.Changing() -> host.later(() -> lookFor(order));
+            case Presence.Unknown(String why) -> {
                 host.warn("Cannot find out whether guest " + order.guest() + " is running: " + why);
+                host.later(() -> lookFor(order));
+            }
         }
+    }
+
+    private void endLooking() {
+        unconfirmed = null;
+        waitingStop = null;
     }
 
     /** The node could not prepare the start. */
@@ -111,6 +141,8 @@ public final class GuestRunner {
         if (UNKNOWN.contains(refusal)) {
             host.warn("The guard did not confirm the start of guest " + order.guest() + " (epoch " + order.epoch()
                     + "). It may be running: " + detail);
+            unconfirmed = order;
+            host.later(() -> lookFor(order));
             return;
         }
         host.file(duty.notStarted(order, NOT_EVEN_TRIED.contains(refusal), detail));
@@ -124,9 +156,9 @@ public final class GuestRunner {
         }
     }
 
-    /** The node stops in an orderly way: stops the guest if it runs. */
+    /** The node stops in an orderly way: stops the guest if it runs or may run. */
     public void nodeStopping(String why) {
-        StartGuest present = duty.present();
+        StartGuest present = unconfirmed == null ? duty.present() : unconfirmed;
         if (present != null) {
             stop(new StopGuest(present.guest(), present.epoch(), present.node(), present.incarnation(), false, why));
         }
@@ -159,6 +191,10 @@ public final class GuestRunner {
     }
 
     private void stopUnknown(StopGuest order) {
+        if (unconfirmed != null && unconfirmed.epoch() == order.epoch()) {
+            waitingStop = waitingStop == null ? order : waitingStop;
+            return;
+        }
         try {
             boolean notHere = host.find(order.epoch()) instanceof Presence.Absent;
             duty.nothingRuns(order, host.floor(), notHere).ifPresent(host::file);

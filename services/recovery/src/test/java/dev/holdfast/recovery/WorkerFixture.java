@@ -1,0 +1,187 @@
+package dev.holdfast.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.agent.RunningGuests;
+import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.event.GuestEvent.StopGuest;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.Placeholders;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.RestartPolicy;
+import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.GuestReport.GuestHealth;
+import dev.holdfast.core.message.GuestReport.GuestStarted;
+import dev.holdfast.core.message.GuestReport.StartFailed;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.guard.protocol.Exit;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A worker with real floor files. Each step waits until the worker's thread has done it. */
+@Timeout(120)
+abstract class WorkerFixture {
+
+    static final Incarnation NOW = new Incarnation(2, 1);
+    static final long EPOCH = 7;
+
+    @TempDir
+    Path folder;
+
+    final MemoryProcesses processes = new MemoryProcesses();
+    /** All but those of the probe, which come at any time. */
+    final List<GuestReport> reports = new ArrayList<>();
+
+    final CompletableFuture<GuestHealth> answers = new CompletableFuture<>();
+    /** Tasks that wait for the end of a pause. */
+    final List<Runnable> paused = new ArrayList<>();
+
+    private ServerSocket service;
+    RunningGuests running;
+    private ExecutorService thread;
+    GuestWorker worker;
+    boolean armed = true;
+
+    @BeforeEach
+    void begin() throws IOException {
+        service = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+        newWorker(Map.of());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        worker.close();
+        service.close();
+    }
+
+    private void newWorker(Map<String, Long> alive) {
+        NodeFacts node = new NodeFacts(
+                "a",
+                NOW,
+                folder,
+                new PromotedVolumes(EPOCH, null),
+                folder,
+                "machine",
+                folder.resolve("logs"),
+                start -> new Placeholders(
+                        "db", "/", "127.0.0.1", service.getLocalPort(), "a", start.epoch(), "java", "lib", null),
+                guest -> Optional.empty(),
+                List::of,
+                null,
+                () -> armed);
+        running = new RunningGuests(alive, all -> {});
+        thread = Executors.newSingleThreadExecutor();
+        worker = new GuestWorker(
+                "db",
+                node,
+                processes,
+                new FloorFile(folder),
+                running,
+                this::take,
+                () -> Duration.ZERO,
+                thread,
+                paused::add);
+    }
+
+    private void take(GuestReport report) {
+        if (!(report instanceof GuestHealth health)) {
+            reports.add(report);
+        } else if (health.answering()) {
+            answers.complete(health);
+        }
+    }
+
+    /** A new process of the service knows only the floor files and the guard's table. */
+    void restartRecovery() {
+        worker.close();
+        newWorker(
+                processes.alive.isEmpty()
+                        ? Map.of()
+                        : Map.of("db", processes.alive.getFirst().epoch()));
+    }
+
+    void givenARunningGuest() {
+        start(EPOCH);
+        only(GuestStarted.class);
+        reports.clear();
+    }
+
+    void start(long epoch) {
+        worker.onStart(new StartGuest("db", epoch, "a", NOW, true, spec(VolumeKind.ANY)));
+        awaitWorker();
+    }
+
+    void stop(long epoch) {
+        worker.onStop(stopOrder(epoch));
+        awaitWorker();
+    }
+
+    void exit(long epoch) {
+        worker.onExit(epoch, new Exit(1, 0));
+        awaitWorker();
+    }
+
+    void awaitWorker() {
+        CompletableFuture.runAsync(() -> {}, thread).join();
+    }
+
+    long floor() {
+        try {
+            return new FloorFile(folder).of("db");
+        } catch (IOException unreadable) {
+            throw new AssertionError(unreadable);
+        }
+    }
+
+    void assertRefused(String reason) {
+        assertThat(processes.startedEpochs).isEmpty();
+        assertThat(running.now()).isEmpty();
+        assertThat(only(StartFailed.class).refused()).isTrue();
+        assertThat(only(StartFailed.class).reason()).contains(reason);
+    }
+
+    <T extends GuestReport> T only(Class<T> type) {
+        assertThat(reports).hasExactlyElementsOfTypes(type);
+        return type.cast(reports.getFirst());
+    }
+
+    static StopGuest stopOrder(long epoch) {
+        return new StopGuest("db", epoch, "a", NOW, false, "asked");
+    }
+
+    GuestSpec spec(VolumeKind volume) {
+        return new GuestSpec(
+                "db",
+                List.of("/bin/db"),
+                Map.of(),
+                volume,
+                null,
+                service.getLocalPort(),
+                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT,
+                ReplicationPolicy.DEFAULT,
+                null,
+                RequestedState.STARTED,
+                NodeRules.ANY,
+                GuestSpec.DEFAULT_STOP_GRACE);
+    }
+}
