@@ -29,9 +29,14 @@ final class Ticks {
         this.tick = tick;
     }
 
+    /** Does nothing after {@link #end}, which another thread may call at any time. */
     void begin() {
         due = System.nanoTime();
-        timer.execute(this::run);
+        try {
+            timer.execute(this::run);
+        } catch (RejectedExecutionException ended) {
+            LOG.debug("no more ticks");
+        }
     }
 
     /** Has the next tick now; the following ones count from it. */

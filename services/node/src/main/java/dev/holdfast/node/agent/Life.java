@@ -218,8 +218,11 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         }
         guard.giveUp(incarnation, ended.detail());
         guard.acknowledge(incarnation);
-        file(new Lapsed(
-                around.facts().node(), incarnation, ended.reason(), around.witnessClock().now(), ended.detail()));
+        // Only stop() knows whether the end was orderly, and it has written the record if so.
+        if (ended.reason() != Lapsed.Reason.STOPPED) {
+            file(new Lapsed(
+                    around.facts().node(), incarnation, ended.reason(), around.witnessClock().now(), ended.detail()));
+        }
         return ended;
     }
 

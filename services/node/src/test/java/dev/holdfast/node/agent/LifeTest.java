@@ -188,6 +188,22 @@ class LifeTest {
     }
 
     @Test
+    void r3ALapseWhileTheIncarnationBeginsEndsItLikeAnyOther() throws Exception {
+        node.guard.onCall = call -> {
+            if (call.equals("begin")) {
+                node.guard.listener.connectionLost("killed");
+            }
+        };
+
+        life.begin();
+
+        assertEnded(Lapsed.Reason.GUARD_LOST);
+        assertThat(node.guard.calls).endsWith("giveUp", "acknowledge");
+        assertThat(node.log.all(Heartbeat.class)).isEmpty();
+        assertThat(node.log.all(Lapsed.class)).hasSize(1);
+    }
+
+    @Test
     void r5TheExpiryOfTheGuardEndsTheIncarnation() throws Exception {
         beginAndArm();
 
@@ -226,8 +242,9 @@ class LifeTest {
         }
 
         life.stop("asked");
+        life.awaitEnd();
 
-        assertThat(node.guard.calls).endsWith("endGuests", "disarm");
+        assertThat(node.guard.calls).endsWith("endGuests", "disarm", "giveUp", "acknowledge");
         assertThat(node.log.all(Lapsed.class)).hasSize(records).allMatch(end -> end.reason() == Lapsed.Reason.STOPPED);
     }
 
