@@ -56,6 +56,16 @@
     </resources>
     <plugins>
       <plugin>
+        <!-- A running supervisor of the first release starts the node with that release's list of jars, which lacks this one. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries><Class-Path>holdfast-cluster-${project.version}.jar</Class-Path></manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
