@@ -227,7 +227,7 @@ class ProvenPastIT {
         cluster.holdfast(ExitCode.USAGE, "drill", "--pull", cluster.database());
         String said = cluster.holdfast(ExitCode.OK, "drill", "--pull", cluster.database(), "--yes");
 
-        assertThat(said).contains("PASSED", "filed as");
+        assertThat(said).contains("PASSED", "saved as");
         assertThat(cluster.runner()).isPresent().get().isNotEqualTo(home);
         cluster.proveSafety();
     }
@@ -243,7 +243,7 @@ class ProvenPastIT {
                 .redirectErrorStream(true).redirectOutput(said.toFile()).start();
         try {
             cluster.await("the drill takes the power", Duration.ofMinutes(1),
-                    () -> contentOf(said).contains("the power of " + home + " is gone"));
+                    () -> contentOf(said).contains(home + " is powered off"));
             cluster.kill(other);
             drill.destroy();
             assertThat(drill.waitFor(30, TimeUnit.SECONDS)).as("the drill ends when it is told to").isTrue();

@@ -300,14 +300,14 @@ class SecurityIT {
         GuestSpec spec = cluster.guest().orElseThrow().spec();
         try (ClusterAccess access = ClusterAccess.as(config, user(PERSON))) {
             Operator person = new Operator(access, "somebody else", "", CHECK);
-            assertThatThrownBy(() -> person.ask(start)).hasMessageContaining("has the role look, and this takes the role operate");
+            assertThatThrownBy(() -> person.ask(start)).hasMessageContaining("has the role look, but this needs the role operate");
 
             changeAccess("user", "role", PERSON, "administrate");
             assertThat(person.declare(spec).accepted()).isTrue();
 
             changeAccess("user", "role", PERSON, "Operate");
             person.ask(start);
-            assertThatThrownBy(() -> person.declare(spec)).hasMessageContaining("takes the role administrate");
+            assertThatThrownBy(() -> person.declare(spec)).hasMessageContaining("needs the role administrate");
         }
         assertThat(cluster.holdfast(ExitCode.OK, "events")).contains(PERSON + " (proven; says somebody else) asks RequestStart");
         assertThat(cluster.holdfast(ExitCode.OK, "security", "user", "list")).containsPattern(PERSON + " +operate +proven");

@@ -23,7 +23,7 @@ final class CommandReference {
 
     private void add(CommandHelp command) {
         page.append("\n## ").append(command.name()).append("\n\n");
-        command.description().forEach(line -> page.append(text(line)).append('\n'));
+        command.description().forEach(line -> page.append(paragraph(line)));
         page.append("\nUsage: `").append(command.synopsis()).append("`\n");
         table(
                 "command",
@@ -37,6 +37,11 @@ final class CommandReference {
                     .append(String.join("\n", command.footer()).stripIndent())
                     .append("\n```\n");
         }
+    }
+
+    /** An indented line explains a term, which two or more blanks end. */
+    private static String paragraph(String line) {
+        return line.startsWith("  ") ? "- " + text(line.strip()).replaceFirst(" {2,}", ": ") + "\n\n" : text(line) + "\n";
     }
 
     private static List<String> rows(List<CommandHelp.Entry> entries) {

@@ -17,7 +17,7 @@ final class ManPage {
         man.macro("SH NAME").text(command.pageName() + " - " + command.summary());
         man.macro("SH SYNOPSIS").text(command.synopsis());
         man.macro("SH DESCRIPTION");
-        command.description().forEach(man::text);
+        command.description().forEach(line -> man.macro("br").text(line));
         man.section(
                 "COMMANDS",
                 command.subcommands().stream()

@@ -180,7 +180,7 @@ final class Comparison {
         if (state == null) {
             fault(entries == 0
                     ? "the journal is empty"
-                    : "nothing could be folded: there is no checkpoint " + (from > 1 ? "from entry " + from + " on"
+                    : "nothing could be replayed: there is no checkpoint " + (from > 1 ? "from entry " + from + " on"
                             : "and the journal begins at entry " + (last - entries + 1)));
         }
         return new ReplayResult(

@@ -52,6 +52,6 @@ class ReplayFromCheckpointTest {
         ReplayResult result = replay(journal, journal.size());
 
         assertThat(result.faults()).singleElement().asString()
-                .contains("nothing could be folded", "no checkpoint from entry " + journal.size());
+                .contains("nothing could be replayed", "no checkpoint from entry " + journal.size());
     }
 }

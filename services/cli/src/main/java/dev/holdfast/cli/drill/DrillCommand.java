@@ -254,7 +254,7 @@ public final class DrillCommand extends Verb implements TopCommand {
         }
         for (int i = 0; i < receipts.size(); i++) {
             ReceiptText.lines(receipts.get(i), config().name(), ZoneId.systemDefault()).forEach(screen()::line);
-            screen().line("  filed as " + files.get(i));
+            screen().line("  saved as " + files.get(i));
             screen().line("");
         }
         screen().line(faults.isEmpty() ? "PASSED: the drill completed as expected" : "FAILED: " + String.join("; ", faults));

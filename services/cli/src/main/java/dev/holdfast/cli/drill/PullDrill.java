@@ -48,7 +48,7 @@ final class PullDrill {
         List<String> faults = new ArrayList<>();
         try (PowerCut power = new PowerCut(cluster, node, stage::say)) {
             Pulled pulled = power.pull();
-            stage.say("the power of " + node + " is gone: " + pulled.killed().size() + " processes killed in "
+            stage.say(node + " is powered off: " + pulled.killed().size() + " processes killed in "
                     + Span.of(pulled.took()));
             if (stage.await(state -> isOver(state, node, guests), within)) {
                 stage.say(node + " is fenced" + (guests.isEmpty() ? "" : ". Guests that now answer on other nodes: "

@@ -62,6 +62,6 @@ public final class AccessReports {
                 .min(Comparator.naturalOrder())
                 .filter(end -> end.isBefore(now.plus(AUTHORITY_WARNING)))
                 .map(end -> new Finding(Finding.Area.NODE, Finding.CLUSTER, end.isBefore(now),
-                        "The cluster's certificate authority ends at " + end, "'./holdfast security authority renew'"));
+                        "The cluster's certificate authority expires at " + end, "'./holdfast security authority renew'"));
     }
 }

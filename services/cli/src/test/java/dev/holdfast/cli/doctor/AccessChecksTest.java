@@ -27,7 +27,7 @@ class AccessChecksTest {
     void theEndOfTheAuthorityIsSaidAYearAhead() {
         assertThat(AccessReports.findings(ofB(END), END.minus(Duration.ofDays(366)))).isEmpty();
         assertThat(AccessReports.findings(ofB(END), END.minus(Duration.ofDays(364)))).extracting(Finding::says)
-                .containsExactly("The cluster's certificate authority ends at " + END);
+                .containsExactly("The cluster's certificate authority expires at " + END);
     }
 
     private static Map<String, AccessReport> ofB(Instant authorityEnd) {

@@ -54,7 +54,7 @@ sealed interface Requester {
             Role needed = operates ? Role.OPERATE : Role.ADMINISTRATE;
             return role.compareTo(needed) >= 0
                     ? Optional.empty()
-                    : Optional.of(name + " has the role " + role + ", and this takes the role " + needed);
+                    : Optional.of(name + " has the role " + role + ", but this needs the role " + needed);
         }
     }
 

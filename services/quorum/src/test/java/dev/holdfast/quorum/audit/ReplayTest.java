@@ -107,7 +107,7 @@ class ReplayTest {
     void aJournalWithoutItsBeginningAndWithoutACheckpointSaysThatNothingCouldBeFolded() {
         ReplayResult result = new Replay(cluster.codecs()).run(journal.subList(3, 6).iterator());
 
-        assertThat(result.faults().getFirst()).contains("nothing could be folded").contains("begins at entry 4");
+        assertThat(result.faults().getFirst()).contains("nothing could be replayed").contains("begins at entry 4");
     }
 
     @Test
