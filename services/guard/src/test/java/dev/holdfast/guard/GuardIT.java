@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The guard alone with guests, the test being the services. Deaths are judged by /proc. */
+@Tag("long")
 class GuardIT {
 
     private static final Incarnation FIRST = new Incarnation(1, 1);

@@ -19,9 +19,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guests that run as another user than the guard, and do what they can to outlive it. */
+@Tag("long")
 class GuestAccountIT {
 
     private static final Incarnation FIRST = new Incarnation(1, 1);

@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guests that take longer to stop than the node's services may take, as virtual machines do. */
+@Tag("long")
 class SlowGuestIT {
 
     private static final Duration STOP_WAIT = Duration.ofMillis(500);

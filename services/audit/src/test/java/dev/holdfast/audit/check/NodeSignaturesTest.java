@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whoever writes a journal anew, with all its hashes, still cannot say anything in a node's name. */
@@ -61,6 +62,7 @@ class NodeSignaturesTest {
     }
 
     @Test
+    @Tag("long")
     void everyFlippedBitOfASignedRecordIsFoundThoughAllHashesAreRight() {
         journal.beat(2);
         List<byte[]> values = journal.values();
