@@ -29,6 +29,6 @@ public final class Wording {
     }
 
     static String installed(String text) {
-        return text.replace("./holdfast", "holdfast").replace(EXAMPLES, OF_THE_PACKAGE + "/");
+        return text.replaceAll("\\./holdfast(?![-_])", "holdfast").replace(EXAMPLES, OF_THE_PACKAGE + "/");
     }
 }

@@ -10,6 +10,12 @@ import org.junit.jupiter.api.io.TempDir;
 class WordingTest {
 
     @Test
+    void aFileWhoseNameBeginsLikeTheProgramKeepsItsFolder() {
+        assertThat(Wording.installed("./holdfast demo: apt install ./holdfast-lab.deb ./holdfast_amd64.deb"))
+                .isEqualTo("holdfast demo: apt install ./holdfast-lab.deb ./holdfast_amd64.deb");
+    }
+
+    @Test
     void thePackageIsOnThePathAndHasItsExamplesElsewhere() {
         assertThat(Wording.installed("No guests. './holdfast guest add infra/examples/guest.yaml' adds one."))
                 .isEqualTo("No guests. 'holdfast guest add /usr/share/doc/holdfast/examples/guest.yaml' adds one.");
