@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** docker-compose.yml as it lies at the top, by the commands that the README names. */
-@Tag("long")
+@Tag("bench")
 @NeedsDocker
 class ComposeIT {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each node has a disk for its log, one for its volumes and one for the rest. They stop answering where it hurts most. */
 @Order(100)
-@Tag("long")
+@Tag("bench")
 @TestInstance(Lifecycle.PER_CLASS)
 class HungDiskIT {
 
@@ -75,7 +75,6 @@ class HungDiskIT {
                 () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent()));
     }
 
-    @Tag("bench")
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c"})
     void noDiskOfTheNodeThatLeadsAndRunsTheGuestCostsMoreThanAFailover(String node) throws Exception {

@@ -231,8 +231,10 @@ class ProvenPastIT {
         assertThat(cluster.runner()).isPresent().get().isNotEqualTo(home);
         cluster.proveSafety();
     }
+
     @Test
     @Order(7)
+    @Tag("bench")
     void aDrillThatIsStoppedWhileTheLogIsAwaySwitchesItsNodeOnAgain() throws Exception {
         String home = cluster.owner();
         String other = home.equals("a") ? "b" : "a";

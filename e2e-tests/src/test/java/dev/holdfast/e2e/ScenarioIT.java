@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Stories that are told by the simulator in every build, told by real processes: the same files. CrashingGuestIT tells one
  * more of them.
  */
-@Tag("long")
+@Tag("bench")
 @Order(20)
 class ScenarioIT {
 
@@ -21,7 +21,6 @@ class ScenarioIT {
     }
 
     /** PullThePlugIT and FrozenAndCutIT do the same to them. */
-    @Tag("bench")
     @ParameterizedTest
     @ValueSource(strings = {"owner-pulled", "cut-and-healed"})
     void soItDoesInOtherScenarios(String name) throws Exception {
