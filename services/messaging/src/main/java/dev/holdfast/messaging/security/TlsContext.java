@@ -31,8 +31,13 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
  *
  * @param own private key and certificate; null for a client that has none
  * @param authorities whom it trusts
+ * @param vouched chains that were found to lead to one of the authorities
  */
-record TlsContext(SSLContext context, KeyStore own, KeyStore authorities, NamingTrust trust, AccessList list) {
+record TlsContext(
+        SSLContext context, KeyStore own, KeyStore authorities, NamingTrust trust, AccessList list, Set<List<X509Certificate>> vouched) {
+
+    /** Far above the services and users of a cluster. */
+    private static final int MOST_VOUCHED = 1_000;
 
     /** Broker setting: {@code required}, or {@code none} where clients prove who they are by other means. */
     private static final String CLIENT_AUTH = "ssl.client.auth";
@@ -75,7 +80,7 @@ record TlsContext(SSLContext context, KeyStore own, KeyStore authorities, Naming
             AccessList list = AccessList.read(accessList);
             NamingTrust trust = NamingTrust.in(files.truststore(), list, betweenPeers);
             context.init(own == null ? null : keys(own), new TrustManager[] {trust}, null);
-            return new TlsContext(context, own, files.truststore(), trust, list);
+            return new TlsContext(context, own, files.truststore(), trust, list, ConcurrentHashMap.newKeySet());
         } catch (GeneralSecurityException | IOException unusable) {
             throw new KafkaException("the certificates cannot be used: " + unusable.getMessage(), unusable);
         }
@@ -90,7 +95,7 @@ record TlsContext(SSLContext context, KeyStore own, KeyStore authorities, Naming
                 && list.shutOut().equals(next.list.shutOut())
                 && certificatesIn(own).equals(certificatesIn(next.own))
                 && certificatesIn(authorities).equals(certificatesIn(next.authorities));
-        return isSame ? new TlsContext(context, own, authorities, trust, next.list) : next;
+        return isSame ? new TlsContext(context, own, authorities, trust, next.list, vouched) : next;
     }
 
     private static Set<Certificate> certificatesIn(KeyStore store) {
@@ -105,8 +110,25 @@ record TlsContext(SSLContext context, KeyStore own, KeyStore authorities, Naming
         return found;
     }
 
-    /** Whether the chain, in its order, leads to an authority that is trusted. Dates do not count. */
+    /**
+     * Whether the chain, in its order, leads to an authority that is trusted. Dates do not count. A node has a hundred connections with
+     * a dozen chains, and all are asked about at once when a file changes: so each chain is verified once.
+     */
     boolean hasAuthorityOf(List<X509Certificate> chain) {
+        if (vouched.contains(chain)) {
+            return true;
+        }
+        if (vouched.size() >= MOST_VOUCHED) {
+            vouched.clear();
+        }
+        boolean isTrusted = leadsToAuthority(chain);
+        if (isTrusted) {
+            vouched.add(List.copyOf(chain));
+        }
+        return isTrusted;
+    }
+
+    private boolean leadsToAuthority(List<X509Certificate> chain) {
         X509Certificate first = chain.getFirst();
         return Arrays.stream(trust.getAcceptedIssuers()).anyMatch(authority -> isSigned(first, authority))
                 || chain.size() > 1 && isSigned(first, chain.get(1)) && hasAuthorityOf(chain.subList(1, chain.size()));
