@@ -30,7 +30,9 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -218,6 +220,9 @@ final class TestCluster implements AutoCloseable {
     private static TestCluster withDatabase(TestCluster test, Duration interval, RestartPolicy restart) {
         try {
             test.bringUp();
+            if (test.machines.config().secure()) {
+                test.awaitSteadyNodes();
+            }
             test.decidedBefore = test.decided().mapToLong(Decision::sequence).max().orElse(0);
             test.declareDatabase(interval, restart);
             test.awaitAnswering();
@@ -460,6 +465,29 @@ final class TestCluster implements AutoCloseable {
      * behind, it calls a node live whose lease has ended.
      */
     void awaitCalm() {
+        awaitCalmNodes();
+        awaitAnswering();
+        awaitReplicated();
+    }
+
+    /**
+     * A story that counts starts and lapses begins after the cluster's own start. Three cold nodes with TLS can take both cores
+     * while the log's leaders move to the controller, and lose their leases over it.
+     */
+    private void awaitSteadyNodes() {
+        await("no node begins anew for longer than a lease", Duration.ofMinutes(3), () -> {
+            Optional<List<Incarnation>> before = calmIncarnations();
+            Waiting.pause(Timing.DEFAULT.leaseAndWd());
+            return before.isPresent() && before.equals(calmIncarnations());
+        });
+    }
+
+    private Optional<List<Incarnation>> calmIncarnations() {
+        awaitCalmNodes();
+        return state().map(state -> machines.config().nodes().stream().map(node -> state.node(node).incarnation()).toList());
+    }
+
+    private void awaitCalmNodes() {
         List<String> nodes = machines.config().nodes();
         long[] since = {-1};
         await("new heartbeats of all nodes are decided upon", Duration.ofSeconds(120), () -> {
@@ -477,8 +505,6 @@ final class TestCluster implements AutoCloseable {
                 return false;
             }
         });
-        awaitAnswering();
-        awaitReplicated();
     }
 
     private boolean isReady(String node) {
