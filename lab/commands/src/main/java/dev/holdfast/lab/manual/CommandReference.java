@@ -41,7 +41,9 @@ final class CommandReference {
 
     /** An indented line explains a term, which two or more blanks end. */
     private static String paragraph(String line) {
-        return line.startsWith("  ") ? "- " + text(line.strip()).replaceFirst(" {2,}", ": ") + "\n\n" : text(line) + "\n";
+        return line.startsWith("  ")
+                ? "- " + text(line.strip()).replaceFirst(" {2,}", ": ") + "\n\n"
+                : text(line) + "\n";
     }
 
     private static List<String> rows(List<CommandHelp.Entry> entries) {
