@@ -25,6 +25,7 @@
     <module>services/replication</module>
     <module>services/recovery</module>
     <module>services/node</module>
+    <module>services/console</module>
     <module>services/cli</module>
     <module>lab/commands</module>
     <module>infra/debian</module>
@@ -46,6 +47,12 @@
     <mariadb.version>4.0.0</mariadb.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <bouncycastle.version>1.84</bouncycastle.version>
+    <jte.version>3.2.5</jte.version>
+    <htmx.version>2.0.10</htmx.version>
+    <htmx-sse.version>2.2.2</htmx-sse.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
+    <greenmail.version>2.1.15</greenmail.version>
+    <axe.version>4.11.1</axe.version>
     <junit.version>6.1.3</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <assertj.version>3.27.7</assertj.version>
@@ -91,6 +98,7 @@
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId><version>${project.version}</version></dependency>
 
@@ -119,6 +127,16 @@
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx-ext-sse</artifactId><version>${htmx-sse.version}</version></dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
+      <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope></dependency>
+      <dependency>
+        <!-- Only for axe.min.js, which the tests run in Chromium. -->
+        <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe.version}</version><scope>test</scope>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><version>${testcontainers.version}</version><scope>test</scope></dependency>
@@ -179,6 +197,7 @@
             <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0</argLine>
           </configuration>
         </plugin>
+        <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <!-- This and the next are run by infra/ci/lint, which names the files. -->

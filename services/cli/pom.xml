@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-node</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-console</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId></dependency>

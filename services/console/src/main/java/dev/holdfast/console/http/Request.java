@@ -1,0 +1,22 @@
+package dev.holdfast.console.http;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request that has passed the checks of host, login and, for a POST, token.
+ *
+ * @param path decoded, without the query
+ * @param parameters decoded: those of the query for a GET, those of the form for a POST
+ */
+public record Request(String path, Map<String, String> parameters, Visitor visitor) {
+
+    public Request {
+        parameters = Map.copyOf(parameters);
+    }
+
+    /** The value of a parameter; empty if it is missing or blank. */
+    public Optional<String> parameter(String name) {
+        return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isBlank());
+    }
+}

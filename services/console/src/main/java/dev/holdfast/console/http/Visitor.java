@@ -1,0 +1,24 @@
+package dev.holdfast.console.http;
+
+import dev.holdfast.messaging.security.Role;
+import dev.holdfast.view.read.ClusterAccess;
+
+/** The person behind a session. */
+public interface Visitor {
+
+    /** The proven name. Empty in a cluster without access control, where a person types a name with each act. */
+    String name();
+
+    /** Decides which buttons are shown. The cluster checks the role again. */
+    Role role();
+
+    /** Every form sends this as its field {@code token}. */
+    String token();
+
+    /**
+     * Opens a new connection to the cluster as this person, which proves the password again. The caller closes it.
+     *
+     * @throws dev.holdfast.view.Failure if the person may only look, or the password no longer works
+     */
+    ClusterAccess connect();
+}
