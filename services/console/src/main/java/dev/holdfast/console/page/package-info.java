@@ -1,0 +1,2 @@
+/** The pages of one cluster and the stream that keeps them current. */
+package dev.holdfast.console.page;
