@@ -22,6 +22,11 @@ public final class Beating {
     /** Between two ticks the clocks of a running machine never part by more; a suspended machine's do. */
     private static final Duration SUSPENDED = Duration.ofMillis(250);
 
+    /** Two readings further apart than this were not of one moment: the thread stood still between them. */
+    private static final Duration ONE_MOMENT = Duration.ofMillis(50);
+
+    private static final int MOST_READINGS = 5;
+
     /** The machine's two clocks (rule R4). */
     public interface Clocks {
 
@@ -68,8 +73,7 @@ public final class Beating {
     private final HostNews host;
     private final AtomicReference<Acked> acked = new AtomicReference<>(new Acked(0, -1));
     private long seq;
-    private Duration leaseTick;
-    private Duration witnessTick;
+    private Duration clocksApart;
 
     /**
      * @param timing of the settings whose version the pulse names; newer ones are offered later
@@ -96,8 +100,7 @@ public final class Beating {
         this.running = running;
         this.pool = pool;
         this.host = new HostNews(host);
-        this.leaseTick = clocks.lease();
-        this.witnessTick = clocks.witness();
+        this.clocksApart = clocksApart();
     }
 
     /** Newer settings are in force. They are taken on with one of the next beats, without anything being stopped. */
@@ -138,12 +141,20 @@ public final class Beating {
     }
 
     private boolean suspended() {
-        Duration leaseNow = clocks.lease();
-        Duration witnessNow = clocks.witness();
-        Duration parted = leaseNow.minus(leaseTick).minus(witnessNow.minus(witnessTick));
-        leaseTick = leaseNow;
-        witnessTick = witnessNow;
-        return parted.compareTo(SUSPENDED) > 0;
+        Duration before = clocksApart;
+        clocksApart = clocksApart();
+        return clocksApart.minus(before).compareTo(SUSPENDED) > 0;
+    }
+
+    /** How far the lease's clock is ahead of the witness's. A pause between the two readings would pass for a suspend. */
+    private Duration clocksApart() {
+        for (int reading = 1; ; reading++) {
+            Duration leaseNow = clocks.lease();
+            Duration witnessNow = clocks.witness();
+            if (reading == MOST_READINGS || clocks.lease().minus(leaseNow).compareTo(ONE_MOMENT) <= 0) {
+                return leaseNow.minus(witnessNow);
+            }
+        }
     }
 
     /** The log took that beat. Reads the clock first of all: what follows may take its time. */

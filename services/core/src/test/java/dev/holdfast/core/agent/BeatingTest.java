@@ -23,6 +23,7 @@ class BeatingTest {
     private Duration lease = Duration.ofSeconds(100);
     private Duration witness = Duration.ofSeconds(50);
     private Duration standsStill = Duration.ZERO;
+    private Duration pauseBeforeWitness = Duration.ZERO;
     private PoolHealth pool;
 
     private final Beating beating = new Beating(
@@ -36,6 +37,9 @@ class BeatingTest {
                 @Override
                 public Duration witness() {
                     order.add("clock");
+                    lease = lease.plus(pauseBeforeWitness);
+                    witness = witness.plus(pauseBeforeWitness);
+                    pauseBeforeWitness = Duration.ZERO;
                     return witness;
                 }
             },
@@ -124,6 +128,14 @@ class BeatingTest {
 
         assertThat(third.ackedSeq()).isEqualTo(2);
         assertThat(third.ackedOffset()).isEqualTo(7);
+    }
+
+    @Test
+    void aPauseBetweenTheReadingsOfTheTwoClocksIsNoSuspend() {
+        pauseBeforeWitness = Duration.ofMillis(400);
+
+        assertThat(beating.beat()).isInstanceOf(Beating.Beat.Send.class);
+        assertThat(beating.beat()).isInstanceOf(Beating.Beat.Send.class);
     }
 
     @Test
