@@ -1,11 +1,12 @@
 package dev.holdfast.encoding.signature;
 
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Signs in the name of one node. Used by any number of threads.
+ * Signs in the name of one node. Used by any number of threads. The signatures are those of the JDK, byte for byte;
+ * Bouncy Castle makes and verifies them in a fraction of its time, and every heartbeat needs both.
  *
  * @param clusterId of the only cluster in which the signatures hold
  * @param key the node's own, for Ed25519
@@ -14,9 +15,11 @@ public record RecordSigner(String clusterId, PrivateKey key) {
 
     /** @throws IllegalArgumentException if the key is none for Ed25519 */
     public RecordSigner {
-        if (!key.getAlgorithm().equals("EdDSA") && !key.getAlgorithm().equals(SignedRecord.ALGORITHM)) {
+        if (!(key instanceof EdECPrivateKey edwards && edwards.getParams().getName().equals(SignedRecord.ALGORITHM))) {
             throw new IllegalArgumentException("the node's key is for " + key.getAlgorithm() + "; it must be for Ed25519");
         }
+        // Loading the library takes up to half a second, which the first heartbeat must not wait for.
+        Ed25519.precompute();
     }
 
     /**
@@ -25,14 +28,11 @@ public record RecordSigner(String clusterId, PrivateKey key) {
      * @param recordKey null if it has none
      */
     public byte[] sign(String topic, byte[] recordKey, byte[] value) {
-        try {
-            Signature signature = Signature.getInstance(SignedRecord.ALGORITHM);
-            signature.initSign(key);
-            signature.update(SignedRecord.bytes(clusterId, topic, recordKey, value));
-            return signature.sign();
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("an Ed25519 key that does not sign", impossible);
-        }
+        byte[] secret = ((EdECPrivateKey) key).getBytes().orElseThrow();
+        byte[] bytes = SignedRecord.bytes(clusterId, topic, recordKey, value);
+        byte[] signature = new byte[SignedRecord.LENGTH];
+        Ed25519.sign(secret, 0, bytes, 0, bytes.length, signature, 0);
+        return signature;
     }
 
     /** Says nothing of the key. */

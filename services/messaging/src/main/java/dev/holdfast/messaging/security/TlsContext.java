@@ -158,6 +158,8 @@ record TlsContext(
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(endpointIdentification);
+        // By default the JDK also makes a P-256 key for each connection, which costs more than the rest of a resumed handshake.
+        parameters.setNamedGroups(new String[] {"x25519"});
         engine.setSSLParameters(parameters);
         return engine;
     }
