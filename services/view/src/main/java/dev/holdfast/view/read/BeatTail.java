@@ -14,7 +14,7 @@ import java.time.InstantSource;
 public final class BeatTail implements AutoCloseable {
 
     /** With three nodes one comes every 170 ms; a log on which none comes for so long stands still. */
-    private static final Duration WATCHED = Duration.ofSeconds(2);
+    public static final Duration WATCHED = Duration.ofSeconds(2);
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -69,7 +69,7 @@ public final class BeatTail implements AutoCloseable {
     }
 
     /** @param watched for how long nothing came: a clock that says less is wrong */
-    static Duration byClocks(Instant newest, Instant now, Duration watched) {
+    public static Duration byClocks(Instant newest, Instant now, Duration watched) {
         Duration age = newest == null ? null : Duration.between(newest, now);
         return age == null || age.compareTo(watched) < 0 || age.compareTo(OLDEST) > 0 ? null : age;
     }

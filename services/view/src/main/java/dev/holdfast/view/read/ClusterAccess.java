@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -47,6 +48,8 @@ import org.apache.kafka.common.KafkaException;
  *
  * <p>Which schemas are in force is read from the log before anything else is read or written, once; a registry is not
  * asked.
+ *
+ * <p>A consumer or producer that meets another cluster at these addresses stops for good, see {@link ClusterIdCheck}.
  */
 public final class ClusterAccess implements AutoCloseable {
 
@@ -55,6 +58,8 @@ public final class ClusterAccess implements AutoCloseable {
 
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(1);
     private static final int NAMED_WITHIN_MS = 3_000;
+    /** An admin client reports no update of its metadata, so the id is asked for again after this time. */
+    private static final Duration PROOF_LASTS = Duration.ofSeconds(5);
     /** At the end of a topic a consumer has one fetch under way, and is closed only when that is answered. */
     private static final int FETCH_WAIT_MS = 20;
 
@@ -64,9 +69,10 @@ public final class ClusterAccess implements AutoCloseable {
     private final SchemaIds ids;
     private final Codecs codecs;
     private Admin admin;
-    private Producer<byte[], byte[]> producer;
+    private final AtomicReference<Producer<byte[], byte[]>> producer = new AtomicReference<>();
     private Supplier<MissingVoters> missing;
-    private boolean isTheCluster;
+    private volatile boolean isTheCluster;
+    private long provenAtNanos;
     private boolean isNode;
 
     /**
@@ -136,6 +142,11 @@ public final class ClusterAccess implements AutoCloseable {
         return this;
     }
 
+    /** The cluster that this leads to. */
+    public ClusterConfig cluster() {
+        return cluster;
+    }
+
     /** As whom the brokers are asked, for people. */
     public String user() {
         return switch (settings.credentials()) {
@@ -161,10 +172,20 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** A consumer of committed records; closed by the caller. */
     public KafkaConsumer<byte[], byte[]> consumer() {
+        return consumer(Map.of(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS));
+    }
+
+    /** A consumer with some settings of its own; closed by the caller. It throws {@link Failure} at another cluster. */
+    public KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> own) {
         requireTheCluster();
-        Map<String, Object> reader = settings.reader("reader");
-        reader.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS);
-        return new KafkaConsumer<>(reader);
+        Map<String, Object> all = settings.reader("reader");
+        all.putAll(own);
+        ClusterIdCheck check = new ClusterIdCheck(cluster, foreign -> {
+            isTheCluster = false;
+            // A consumer does its I/O on the caller's thread: this also ends a call that reads no record.
+            throw foreign;
+        });
+        return new KafkaConsumer<>(all, check, check);
     }
 
     /**
@@ -213,8 +234,8 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** @throws Failure if those who answer are of another cluster */
     public synchronized Admin admin() {
-        if (admin == null) {
-            admin = Admin.create(settings.admin("admin"));
+        if (isTheCluster && System.nanoTime() - provenAtNanos > PROOF_LASTS.toNanos()) {
+            isTheCluster = false;
         }
         requireTheCluster();
         return admin;
@@ -234,11 +255,10 @@ public final class ClusterAccess implements AutoCloseable {
         try {
             String found = admin.describeCluster(new DescribeClusterOptions().timeoutMs(NAMED_WITHIN_MS)).clusterId().get();
             if (!found.equals(cluster.clusterId())) {
-                throw Failure.noAnswer("the brokers at " + cluster.voters().stream().map(cluster::addressOf).toList()
-                        + " belong to another cluster. Their cluster id is " + found + ", but the id of '" + cluster.name() + "' is "
-                        + cluster.clusterId() + ". No request was sent. Check the addresses in cluster.yaml");
+                throw ClusterIdCheck.foreign(cluster, found);
             }
             isTheCluster = true;
+            provenAtNanos = System.nanoTime();
         } catch (ExecutionException | KafkaException noAnswer) {
             ClosedMeanwhile.refuse(cluster);
         } catch (InterruptedException ending) {
@@ -250,10 +270,8 @@ public final class ClusterAccess implements AutoCloseable {
     /** @throws Failure if those who answer are of another cluster */
     public synchronized Producer<byte[], byte[]> producer() {
         requireTheCluster();
-        if (producer == null) {
-            producer = new KafkaProducer<>(settings.producer("writer", WRITE_WITHIN));
-        }
-        return producer;
+        Producer<byte[], byte[]> kept = producer.get();
+        return kept != null ? kept : producer(settings.producer("writer", WRITE_WITHIN), producer);
     }
 
     /** A producer with some settings of its own; closed by the caller. */
@@ -261,7 +279,20 @@ public final class ClusterAccess implements AutoCloseable {
         requireTheCluster();
         Map<String, Object> all = new HashMap<>(settings.producer("own-writer", WRITE_WITHIN));
         all.putAll(own);
-        return new KafkaProducer<>(all);
+        return producer(all, new AtomicReference<>());
+    }
+
+    /** @param holder holds the producer until that meets another cluster */
+    private Producer<byte[], byte[]> producer(
+            Map<String, Object> all, AtomicReference<Producer<byte[], byte[]>> holder) {
+        // Closed at once: records that wait in its buffer have passed the serializer and would be sent.
+        ClusterIdCheck check = new ClusterIdCheck(cluster, _ -> {
+            isTheCluster = false;
+            Optional.ofNullable(holder.getAndSet(null)).ifPresent(misled -> misled.close(Duration.ZERO));
+        });
+        Producer<byte[], byte[]> made = new KafkaProducer<>(all, check, check);
+        holder.set(made);
+        return made;
     }
 
     /**
@@ -289,8 +320,6 @@ public final class ClusterAccess implements AutoCloseable {
         if (admin != null) {
             admin.close(CLOSE_WITHIN);
         }
-        if (producer != null) {
-            producer.close(CLOSE_WITHIN);
-        }
+        Optional.ofNullable(producer.get()).ifPresent(kept -> kept.close(CLOSE_WITHIN));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class LastBeats {
 
     /** At two beats a second and node this is four minutes of two nodes, longer than a cold start waits for the third. */
-    static final long RECORDS = 1000;
+    public static final long RECORDS = 1000;
 
     private final Map<String, Beat> newest = new HashMap<>();
     private final Map<String, Heartbeat> first = new HashMap<>();

@@ -123,6 +123,11 @@ public final class LastOutages {
         }
     }
 
+    /** The newest of each guest, without how long it was silent. Reads nothing. */
+    public Map<String, Outage> unmeasured() {
+        return all(Moments.NONE);
+    }
+
     /** The newest of each guest. */
     Map<String, Outage> all(Moments moments) {
         Map<String, Outage> all = new HashMap<>();

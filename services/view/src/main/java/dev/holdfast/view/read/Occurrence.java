@@ -2,7 +2,9 @@ package dev.holdfast.view.read;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.encoding.Received;
 import java.time.Instant;
+import java.util.Optional;
 
 /** A line of the timeline. */
 public sealed interface Occurrence {
@@ -18,6 +20,20 @@ public sealed interface Occurrence {
 
     /** One line for people. */
     String summary();
+
+    /** Empty if the record is neither a decision nor a command. */
+    static Optional<Occurrence> of(Received received) {
+        if (!(received instanceof Received.Message message)) {
+            return Optional.empty();
+        }
+        return switch (message.body()) {
+            case Decision decision ->
+                Optional.of(new Decided(message.origin().recordedAt(), message.origin().offset(), decision));
+            case OperatorCommand command ->
+                Optional.of(new Asked(message.origin().recordedAt(), message.origin().offset(), command));
+            default -> Optional.empty();
+        };
+    }
 
     /** The cluster decided something; from {@code cluster.events}. */
     record Decided(Instant at, long offset, Decision decision) implements Occurrence {

@@ -51,7 +51,7 @@ public final class StateReader {
     }
 
     /** Foreign records are somebody else's mistake and say nothing about the state. */
-    private static void fold(Map<String, Record> entities, Received received) {
+    public static void fold(Map<String, Record> entities, Received received) {
         switch (received) {
             case Received.Message message -> entities.put(message.key(), message.body());
             case Received.Removal removal -> entities.remove(removal.key());
@@ -59,7 +59,8 @@ public final class StateReader {
         }
     }
 
-    static Optional<ClusterState> assemble(Map<String, Record> entities) {
+    /** Empty if nothing has been decided yet. */
+    public static Optional<ClusterState> assemble(Map<String, Record> entities) {
         return entities.containsKey(StateKey.CLUSTER)
                 ? Optional.of(StateEntities.assemble(entities.values()))
                 : Optional.empty();

@@ -1,14 +1,10 @@
 package dev.holdfast.view.read;
 
-import dev.holdfast.core.event.Decision;
-import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** What was asked and what was decided. For one thread; to be closed. */
@@ -43,27 +39,14 @@ public final class Timeline implements AutoCloseable {
     /** Everything up to now, decisions in their order and requests among them by the brokers' clocks. */
     public List<Occurrence> readToEnd() {
         List<Occurrence> all = new ArrayList<>();
-        tail.readToEnd(received -> occurrence(received).ifPresent(all::add));
+        tail.readToEnd(received -> Occurrence.of(received).ifPresent(all::add));
         all.sort(Comparator.comparing(Occurrence::at));
         return all;
     }
 
     /** What came within that time. */
     public List<Occurrence> poll(Duration atMost) {
-        return tail.poll(atMost).stream().flatMap(received -> occurrence(received).stream()).toList();
-    }
-
-    private static Optional<Occurrence> occurrence(Received received) {
-        if (!(received instanceof Received.Message message)) {
-            return Optional.empty();
-        }
-        return switch (message.body()) {
-            case Decision decision ->
-                Optional.of(new Occurrence.Decided(message.origin().recordedAt(), message.origin().offset(), decision));
-            case OperatorCommand command ->
-                Optional.of(new Occurrence.Asked(message.origin().recordedAt(), message.origin().offset(), command));
-            default -> Optional.empty();
-        };
+        return tail.poll(atMost).stream().flatMap(received -> Occurrence.of(received).stream()).toList();
     }
 
     @Override
