@@ -1,0 +1,101 @@
+package dev.holdfast.console.live;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.wire.SlowDisk;
+import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.view.read.AccessReports;
+import dev.holdfast.view.read.BeatTail;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.LastOutages;
+import dev.holdfast.view.read.SlowDisks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds out what takes long, on a thread of its own: what nodes report over HTTP, and how long outages were. */
+final class SideReader implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SideReader.class);
+    private static final Duration ROUND = Duration.ofSeconds(3);
+    private static final Duration STEP = Duration.ofMillis(100);
+
+    private final LiveState state;
+    private final ClusterAccess access;
+    private Map<String, LastOutages.Outage> measuredFor = Map.of();
+
+    SideReader(LiveState state, ClusterAccess access) {
+        this.state = state;
+        this.access = access;
+    }
+
+    /** Runs until it is interrupted. */
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                if (awaitHeartbeat()) {
+                    round(state.snapshot().orElseThrow());
+                    Thread.sleep(ROUND);
+                }
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void round(LogFold.Snapshot snapshot) throws InterruptedException {
+        try {
+            List<Finding> findings = askNodes(withAddedNodes(snapshot.state().settings()));
+            // These answers name no cluster. They count only if this one was at its addresses before and after.
+            if (awaitHeartbeat()) {
+                state.report(findings);
+            }
+            measure(snapshot.recent());
+        } catch (RuntimeException failed) {
+            LOG.debug("Cannot ask the nodes or measure outages; trying again", failed);
+        }
+    }
+
+    private boolean awaitHeartbeat() throws InterruptedException {
+        long begun = System.nanoTime();
+        while (!state.isHeardAfter(begun) && System.nanoTime() - begun < BeatTail.WATCHED.toNanos()) {
+            Thread.sleep(STEP);
+        }
+        return state.isHeardAfter(begun);
+    }
+
+    private ClusterConfig withAddedNodes(ClusterSettings settings) {
+        try {
+            return settings == null ? access.cluster() : access.cluster().with(settings.nonVoters());
+        } catch (InvalidConfig unusable) {
+            return access.cluster();
+        }
+    }
+
+    private static List<Finding> askNodes(ClusterConfig config) {
+        CompletableFuture<List<Finding>> certificates = CompletableFuture.supplyAsync(
+                () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()),
+                Thread::startVirtualThread);
+        List<SlowDisk> disks = SlowDisks.of(config);
+        return Stream.concat(disks.stream().map(SlowDisk::finding), certificates.join().stream()).toList();
+    }
+
+    private void measure(RecentEvents.Digest recent) {
+        if (!recent.outages().equals(measuredFor)) {
+            LastOutages outages = new LastOutages();
+            recent.decisions().forEach(outages::see);
+            Map<String, LastOutages.Outage> measured = outages.read(access);
+            if (!Thread.currentThread().isInterrupted()) {
+                state.measure(measured);
+                measuredFor = recent.outages();
+            }
+        }
+    }
+}
