@@ -175,11 +175,14 @@ channels:
   fence.reports:
     address: fence.reports
     title: FenceReportsValue
-    summary: 'What fence agents said. This release asks no agent: every FenceReport is refused as unasked and fences no node.'
-    description: 'Written by: the recovery service of the node that ran the fence agent. Kept: 30 days.'
+    summary: 'What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused
+      as unasked and fences no node.'
+    description: 'Written by: the recovery service of the node that ran the fence agent or sent the alert. Kept: 30 days.'
     messages:
       FenceReport:
         $ref: '#/components/messages/fence.reports.FenceReport'
+      AlertReport:
+        $ref: '#/components/messages/fence.reports.AlertReport'
     bindings:
       kafka:
         topic: fence.reports
@@ -426,9 +429,11 @@ operations:
     action: send
     channel:
       $ref: '#/channels/fence.reports'
-    summary: 'What fence agents said. This release asks no agent: every FenceReport is refused as unasked and fences no node.'
+    summary: 'What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused
+      as unasked and fences no node.'
     messages:
       - $ref: '#/channels/fence.reports/messages/FenceReport'
+      - $ref: '#/channels/fence.reports/messages/AlertReport'
   sendReplicaCommands:
     action: send
     channel:
@@ -646,7 +651,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest or node it is about.'
+            description: 'UTF-8: the guest or node it is about, or "cluster".'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -844,7 +849,29 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the node that was to be powered off.'
+            description: 'UTF-8: the node that was to be powered off, or to send an alert.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    fence.reports.AlertReport:
+      name: AlertReport
+      title: AlertReport
+      summary: What became of an AlertOrdered.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.AlertReport
+      payload:
+        $ref: '#/components/schemas/fence.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the node that was to be powered off, or to send an alert.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -2502,14 +2529,14 @@ components:
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
-      x-version: 1
-      x-derived-id: 1699955270
+      x-version: 2
+      x-derived-id: 2072338747
       schema:
         type: record
         name: OperatorCommandsValue
         namespace: dev.holdfast
         doc: 'What people ask of the cluster, with who, why and when; each is answered on cluster.events. Written by: operators.
-          Key: the guest or node it is about.'
+          Key: the guest or node it is about, or "cluster".'
         fields:
           - name: summary
             type: string
@@ -2745,7 +2772,146 @@ components:
                             doc: 'Refused if the newest copy on another node of any guest there is older than this, in milliseconds.
                               Null: twice the guest''s replication interval, at least 10 s.'
                             default: null
+                      - type: record
+                        name: ClaimTrouble
+                        doc: The person who asks works on that subject.
+                        fields:
+                          - name: subject
+                            type:
+                              type: record
+                              name: Subject
+                              doc: 'What a person can work on: the cluster, a node or a guest.'
+                              fields:
+                                - name: kind
+                                  type:
+                                    type: enum
+                                    name: SubjectKind
+                                    doc: 'What a subject is. CLUSTER: the cluster as a whole. NODE: a node. GUEST: a guest.'
+                                    symbols:
+                                      - CLUSTER
+                                      - NODE
+                                      - GUEST
+                                  doc: What it is.
+                                - name: name
+                                  type: string
+                                  doc: Name of the node or guest; "cluster" for the cluster.
+                            doc: What is claimed; its name is the record's key.
+                          - name: takeOver
+                            type: boolean
+                            doc: True to replace another person's claim.
+                      - type: record
+                        name: ReleaseTrouble
+                        doc: The person who asks no longer works on that subject.
+                        fields:
+                          - name: subject
+                            type: Subject
+                            doc: What was claimed; its name is the record's key.
+                      - type: record
+                        name: EnableAlerts
+                        doc: Turns alerts on, or changes their settling time.
+                        fields:
+                          - name: settleMs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'Log time for which a trouble must be gone before it is over, in milliseconds, from 1 s to
+                              24 h. Null: 10 minutes.'
+                            default: null
+                      - type: record
+                        name: DisableAlerts
+                        doc: Turns alerts off. Open troubles and unsent messages are forgotten.
+                        fields: []
+                      - type: record
+                        name: SilenceAlerts
+                        doc: Holds new alert messages back for a time. What is still wrong afterwards is sent then.
+                        fields:
+                          - name: durationMs
+                            type: long
+                            doc: Log time in milliseconds, at most 7 days; 0 ends the silence.
+                      - type: record
+                        name: TestAlert
+                        doc: Has one node try once to send a test message. The result is an AlertAnswered with the command's
+                          id.
+                        fields:
+                          - name: node
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The node that is to send it. Null: any live node.'
+                            default: null
                     doc: What is asked.
+                  - name: seen
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Seen
+                        doc: What the person saw when asking. The command is refused if that has changed in a way that matters
+                          to it.
+                        fields:
+                          - name: clusterId
+                            type: string
+                            doc: Id of the cluster that was shown.
+                          - name: node
+                            type:
+                              - 'null'
+                              - type: record
+                                name: SeenNode
+                                doc: The newest heartbeat of a node that a person saw.
+                                fields:
+                                  - name: incarnation
+                                    type:
+                                      type: record
+                                      name: Incarnation
+                                      doc: One life of a node, totally ordered by boot, then by k. Once a newer one is on
+                                        the log, an older one is dead for ever.
+                                      fields:
+                                        - name: boot
+                                          type: long
+                                          doc: 'Boot counter of the machine: one more with every boot, 1 or more.'
+                                        - name: k
+                                          type: long
+                                          doc: Life of the node's services within that boot, 1 or more.
+                                    doc: The incarnation that sent it.
+                                  - name: sentAtNs
+                                    type: long
+                                    doc: The node's witness clock in that heartbeat, in nanoseconds.
+                            doc: 'The node that the request is about. Null: it is about none, or the node had never sent a
+                              heartbeat.'
+                            default: null
+                          - name: guest
+                            type:
+                              - 'null'
+                              - type: record
+                                name: SeenGuest
+                                doc: A guest as a person saw it.
+                                fields:
+                                  - name: epoch
+                                    type: long
+                                    doc: Epoch of its newest start; 0 if it was never started.
+                                  - name: node
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Where it ran, or ran last. Null: nowhere yet.'
+                                    default: null
+                                  - name: snapshot
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Id of the snapshot that a failover would promote. Null: there was none, or the request
+                                      is no AcceptLoss.'
+                                    default: null
+                                  - name: lossNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'What promoting that snapshot would lose, in nanoseconds. Null: unknown, or there
+                                      is no snapshot.'
+                                    default: null
+                            doc: 'The guest that the request is about. Null: it is about none, or there was no such guest.'
+                            default: null
+                    doc: 'What the person saw when asking. Null: the command is judged by the present state alone.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     guest.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -3524,14 +3690,15 @@ components:
     fence.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: fence.reports-value
-      x-version: 1
-      x-derived-id: 1237550765
+      x-version: 2
+      x-derived-id: 1610111705
       schema:
         type: record
         name: FenceReportsValue
         namespace: dev.holdfast
-        doc: 'What fence agents said. This release asks no agent: every FenceReport is refused as unasked and fences no node.
-          Written by: the recovery service of the node that ran the fence agent. Key: the node that was to be powered off.'
+        doc: 'What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused
+          as unasked and fences no node. Written by: the recovery service of the node that ran the fence agent or sent the
+          alert. Key: the node that was to be powered off, or to send an alert.'
         fields:
           - name: summary
             type: string
@@ -3568,6 +3735,33 @@ components:
                   - name: detail
                     type: string
                     doc: What the agent said, for people.
+              - type: record
+                name: AlertReport
+                doc: What became of an AlertOrdered.
+                fields:
+                  - name: node
+                    type: string
+                    doc: The node that was to send the message; equal to the record's key.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation that the order named.
+                  - name: messageId
+                    type: string
+                    doc: Id of the message.
+                  - name: attempt
+                    type: int
+                    doc: Number of the attempt, as in the order.
+                  - name: sent
+                    type: boolean
+                    doc: True if the message was handed to its receivers.
+                  - name: detail
+                    type: string
+                    doc: Where it went, or why it did not; without secrets.
+                  - name: at
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: The node's wall clock, for people.
             doc: 'What is said: one of the records this topic carries.'
     replica.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -4104,8 +4298,8 @@ components:
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 4
-      x-derived-id: 1205864716
+      x-version: 5
+      x-derived-id: 1157844612
       schema:
         type: record
         name: ClusterEventsValue
@@ -4147,7 +4341,9 @@ components:
                               last writer of a guest is waited for. PLACEMENT: where a guest goes. POOL: what the pool of
                               a node''s volumes is fit for, by the node''s own report; who may come, and who leaves. RESTART_POLICY:
                               restart in place, relocation or error. RETENTION: what diverged is kept for so long, by the
-                              guest''s specification. OPERATOR: a person asked for it. PROBE: the guest''s probe.'
+                              guest''s specification. OPERATOR: a person asked for it. PROBE: the guest''s probe. TROUBLE:
+                              what stays wrong needs a person, until it has been well for the settling time. ALERT: one live
+                              node sends each message; another is named if it fails or does not report.'
                             symbols:
                               - R1_INCARNATION
                               - R6_SILENCE
@@ -4167,6 +4363,8 @@ components:
                               - RETENTION
                               - OPERATOR
                               - PROBE
+                              - TROUBLE
+                              - ALERT
                           doc: The rule by which it was decided.
                         - name: input
                           type:
@@ -6019,13 +6217,282 @@ components:
                                   doc: 'Id of the snapshot that was promoted last. Null: none ever was.'
                                   default: null
                             doc: What was left, and where.
+                      - type: record
+                        name: AlertsEnabled
+                        doc: Alerts are on.
+                        fields:
+                          - name: settleMs
+                            type: long
+                            doc: Log time for which a trouble must be gone before it is over, in milliseconds.
+                          - name: who
+                            type: string
+                            doc: The person who asked for it.
+                      - type: record
+                        name: AlertsDisabled
+                        doc: Alerts are off.
+                        fields:
+                          - name: who
+                            type: string
+                            doc: The person who asked for it.
+                      - type: record
+                        name: AlertsFailed
+                        doc: The rules for alerts failed. Alerts are off and all claims have ended, so that other decisions
+                          go on.
+                        fields:
+                          - name: reason
+                            type: string
+                            doc: The kind of failure.
+                      - type: record
+                        name: AlertsSilenced
+                        doc: New alert messages are held back.
+                        fields:
+                          - name: silence
+                            type:
+                              type: record
+                              name: AlertSilence
+                              doc: New alert messages are held back.
+                              fields:
+                                - name: who
+                                  type: string
+                                  doc: The person who asked for it.
+                                - name: why
+                                  type: string
+                                  doc: Why; may be empty.
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: The wall clock of the command, for people and for nodes without a quorum.
+                                - name: durationMs
+                                  type: long
+                                  doc: For how long, in milliseconds.
+                                - name: untilNs
+                                  type: long
+                                  doc: When it ends, in nanoseconds of the AlertClock.
+                            doc: By whom and for how long.
+                      - type: record
+                        name: SilenceEnded
+                        doc: Alert messages are sent again.
+                        fields:
+                          - name: reason
+                            type: string
+                            doc: Why, for people.
+                      - type: record
+                        name: TroubleClaimed
+                        doc: A person works on a subject.
+                        fields:
+                          - name: claim
+                            type:
+                              type: record
+                              name: Claim
+                              doc: A person works on a subject.
+                              fields:
+                                - name: subject
+                                  type:
+                                    type: record
+                                    name: Subject
+                                    doc: 'What a person can work on: the cluster, a node or a guest.'
+                                    fields:
+                                      - name: kind
+                                        type:
+                                          type: enum
+                                          name: SubjectKind
+                                          doc: 'What a subject is. CLUSTER: the cluster as a whole. NODE: a node. GUEST: a
+                                            guest.'
+                                          symbols:
+                                            - CLUSTER
+                                            - NODE
+                                            - GUEST
+                                        doc: What it is.
+                                      - name: name
+                                        type: string
+                                        doc: Name of the node or guest; "cluster" for the cluster.
+                                  doc: What is claimed.
+                                - name: who
+                                  type: string
+                                  doc: The person.
+                                - name: why
+                                  type: string
+                                  doc: That person's note; may be empty.
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: The wall clock of the command, for people.
+                                - name: sinceNs
+                                  type: long
+                                  doc: When it was claimed, in nanoseconds of the AlertClock.
+                                - name: wellSinceNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'Since when the subject is well, in nanoseconds of the AlertClock. Null: it is not.'
+                                  default: null
+                            doc: Who, and on what. It replaces an earlier claim of that subject.
+                      - type: record
+                        name: ClaimEnded
+                        doc: Nobody works on the subject any more.
+                        fields:
+                          - name: subject
+                            type: Subject
+                            doc: What was claimed.
+                          - name: who
+                            type: string
+                            doc: Whose claim it was.
+                          - name: reason
+                            type: string
+                            doc: Why it ended, for people.
+                      - type: record
+                        name: TroubleOpened
+                        doc: Something needs a person.
+                        fields:
+                          - name: trouble
+                            type:
+                              type: record
+                              name: TroubleId
+                              doc: One cause of trouble.
+                              fields:
+                                - name: kind
+                                  type:
+                                    type: enum
+                                    name: TroubleIdKind
+                                    doc: 'The cause of a trouble. CLUSTER: the cluster is frozen, suspended or in a cold start.
+                                      NODE: a node is not live, with what follows for its guests and copies. GUARD: a node
+                                      has no guard. POOL: a node''s pool is not fit. COPIES: copies on a live node are late.
+                                      GUEST: a guest waits, is in error or does not answer. REPLICATION: a guest''s replication
+                                      is paused or makes no snapshots.'
+                                    symbols:
+                                      - CLUSTER
+                                      - NODE
+                                      - GUARD
+                                      - POOL
+                                      - COPIES
+                                      - GUEST
+                                      - REPLICATION
+                                  doc: What is wrong.
+                                - name: name
+                                  type: string
+                                  doc: The node or guest; "cluster" for the cluster; "*" for all guests that found no room
+                                    in the list of troubles.
+                            doc: Its cause.
+                          - name: says
+                            type: string
+                            doc: What is wrong, for people.
+                      - type: record
+                        name: TroubleClosed
+                        doc: A trouble has been gone for the settling time.
+                        fields:
+                          - name: trouble
+                            type: TroubleId
+                            doc: Its cause.
+                          - name: lastedNs
+                            type: long
+                            doc: Log time from its beginning until it was last seen, in nanoseconds.
+                      - type: record
+                        name: AlertOrdered
+                        doc: That incarnation of that node is to send the message and to file an AlertReport.
+                        fields:
+                          - name: message
+                            type:
+                              type: record
+                              name: AlertMessage
+                              doc: A message for people.
+                              fields:
+                                - name: id
+                                  type: string
+                                  doc: The same in each attempt, and in no other message. Letters, digits, "-", "_" and ".".
+                                - name: kind
+                                  type:
+                                    type: enum
+                                    name: AlertMessageKind
+                                    doc: 'What a message tells. TROUBLE: something needs a person. FAILOVER: where the guests
+                                      of a lost node run now. OVER: troubles are over. TEST: a person asked for a test.'
+                                    symbols:
+                                      - TROUBLE
+                                      - FAILOVER
+                                      - OVER
+                                      - TEST
+                                  doc: What it tells.
+                                - name: subject
+                                  type: string
+                                  doc: 'One line without free text: fixed words, numbers, and names of nodes and guests.'
+                                - name: body
+                                  type: string
+                                  doc: Plain text in lines; may quote free text.
+                                - name: troubles
+                                  type:
+                                    type: array
+                                    items: TroubleId
+                                  doc: The troubles that it tells of.
+                                - name: commandId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Id of the TestAlert that asked for it. Null: it is no test.'
+                                  default: null
+                            doc: What to send.
+                          - name: node
+                            type: string
+                            doc: The node that is to send it.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: Any other incarnation ignores the order.
+                          - name: attempt
+                            type: int
+                            doc: 1 for the first order of this message, one more for each.
+                      - type: record
+                        name: AlertAnswered
+                        doc: An attempt to send a message has ended.
+                        fields:
+                          - name: result
+                            type:
+                              type: record
+                              name: AlertResult
+                              doc: What became of one attempt to send a message.
+                              fields:
+                                - name: messageId
+                                  type: string
+                                  doc: Id of the message.
+                                - name: commandId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Id of the TestAlert that asked for it. Null: it is no test.'
+                                  default: null
+                                - name: subject
+                                  type: string
+                                  doc: Subject of the message.
+                                - name: node
+                                  type: string
+                                  doc: The node that was to send it.
+                                - name: sent
+                                  type: boolean
+                                  doc: True if the node has sent it.
+                                - name: detail
+                                  type: string
+                                  doc: Where it went, or why it did not; free text.
+                                - name: at
+                                  type:
+                                    - 'null'
+                                    - type: long
+                                      logicalType: timestamp-millis
+                                  doc: 'The node''s wall clock, for people. Null: the node did not report.'
+                                  default: null
+                                - name: retryInMs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'Log time until the next attempt, in milliseconds. Null: there is none, the message
+                                    is sent or given up.'
+                                  default: null
+                            doc: What became of it.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 4
-      x-derived-id: 1594697173
+      x-version: 5
+      x-derived-id: 1086087388
       schema:
         type: record
         name: ClusterStateValue
@@ -6242,6 +6709,290 @@ components:
                       items: string
                     doc: 'Ids of the newest commands answered, oldest first, at most 256: a second record with one of them
                       is ignored.'
+                  - name: attention
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Attention
+                        doc: What needs a person, who works on it, and what people are told.
+                        fields:
+                          - name: settleMs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'Log time for which a trouble must be gone before it is over, in milliseconds. Null: alerts
+                              are off.'
+                            default: null
+                          - name: silence
+                            type:
+                              - 'null'
+                              - type: record
+                                name: AlertSilence
+                                doc: New alert messages are held back.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: The person who asked for it.
+                                  - name: why
+                                    type: string
+                                    doc: Why; may be empty.
+                                  - name: at
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: The wall clock of the command, for people and for nodes without a quorum.
+                                  - name: durationMs
+                                    type: long
+                                    doc: For how long, in milliseconds.
+                                  - name: untilNs
+                                    type: long
+                                    doc: When it ends, in nanoseconds of the AlertClock.
+                            doc: 'The silence in force. Null: none.'
+                            default: null
+                          - name: claims
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: Claim
+                                doc: A person works on a subject.
+                                fields:
+                                  - name: subject
+                                    type:
+                                      type: record
+                                      name: Subject
+                                      doc: 'What a person can work on: the cluster, a node or a guest.'
+                                      fields:
+                                        - name: kind
+                                          type:
+                                            type: enum
+                                            name: SubjectKind
+                                            doc: 'What a subject is. CLUSTER: the cluster as a whole. NODE: a node. GUEST:
+                                              a guest.'
+                                            symbols:
+                                              - CLUSTER
+                                              - NODE
+                                              - GUEST
+                                          doc: What it is.
+                                        - name: name
+                                          type: string
+                                          doc: Name of the node or guest; "cluster" for the cluster.
+                                    doc: What is claimed.
+                                  - name: who
+                                    type: string
+                                    doc: The person.
+                                  - name: why
+                                    type: string
+                                    doc: That person's note; may be empty.
+                                  - name: at
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: The wall clock of the command, for people.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: When it was claimed, in nanoseconds of the AlertClock.
+                                  - name: wellSinceNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Since when the subject is well, in nanoseconds of the AlertClock. Null: it is not.'
+                                    default: null
+                            doc: Who works on what, oldest first; at most 100.
+                          - name: troubles
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: Trouble
+                                doc: Something that is wrong, or was a short time ago.
+                                fields:
+                                  - name: id
+                                    type:
+                                      type: record
+                                      name: TroubleId
+                                      doc: One cause of trouble.
+                                      fields:
+                                        - name: kind
+                                          type:
+                                            type: enum
+                                            name: TroubleIdKind
+                                            doc: 'The cause of a trouble. CLUSTER: the cluster is frozen, suspended or in
+                                              a cold start. NODE: a node is not live, with what follows for its guests and
+                                              copies. GUARD: a node has no guard. POOL: a node''s pool is not fit. COPIES:
+                                              copies on a live node are late. GUEST: a guest waits, is in error or does not
+                                              answer. REPLICATION: a guest''s replication is paused or makes no snapshots.'
+                                            symbols:
+                                              - CLUSTER
+                                              - NODE
+                                              - GUARD
+                                              - POOL
+                                              - COPIES
+                                              - GUEST
+                                              - REPLICATION
+                                          doc: What is wrong.
+                                        - name: name
+                                          type: string
+                                          doc: The node or guest; "cluster" for the cluster; "*" for all guests that found
+                                            no room in the list of troubles.
+                                    doc: Its cause.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: TroubleStage
+                                      doc: 'How far a trouble has come. WATCHED: it has not lasted long enough to need a person.
+                                        OPEN: it needs a person, and no message says so yet. TOLD: a message about it was
+                                        ordered. OVER: it is over, and no message says so yet.'
+                                      symbols:
+                                        - WATCHED
+                                        - OPEN
+                                        - TOLD
+                                        - OVER
+                                    doc: How far it has come.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: When it began, in nanoseconds of the AlertClock. Pauses before it was opened are
+                                      left out.
+                                  - name: wellSinceNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Since when it is gone, in nanoseconds of the AlertClock. Null: it is there now.'
+                                    default: null
+                                  - name: says
+                                    type: string
+                                    doc: What was wrong when it was opened; empty before.
+                                  - name: lostGuests
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Guests that were lost with the node, until a message says where they run now.
+                                  - name: lostAtNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When they were lost, in nanoseconds of the AlertClock. Null: there are none.'
+                                    default: null
+                            doc: Troubles, oldest first; at most 64 of guests. Empty while alerts are off.
+                          - name: outbox
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: AlertDelivery
+                                doc: A message that is not sent yet.
+                                fields:
+                                  - name: message
+                                    type:
+                                      type: record
+                                      name: AlertMessage
+                                      doc: A message for people.
+                                      fields:
+                                        - name: id
+                                          type: string
+                                          doc: The same in each attempt, and in no other message. Letters, digits, "-", "_"
+                                            and ".".
+                                        - name: kind
+                                          type:
+                                            type: enum
+                                            name: AlertMessageKind
+                                            doc: 'What a message tells. TROUBLE: something needs a person. FAILOVER: where
+                                              the guests of a lost node run now. OVER: troubles are over. TEST: a person asked
+                                              for a test.'
+                                            symbols:
+                                              - TROUBLE
+                                              - FAILOVER
+                                              - OVER
+                                              - TEST
+                                          doc: What it tells.
+                                        - name: subject
+                                          type: string
+                                          doc: 'One line without free text: fixed words, numbers, and names of nodes and guests.'
+                                        - name: body
+                                          type: string
+                                          doc: Plain text in lines; may quote free text.
+                                        - name: troubles
+                                          type:
+                                            type: array
+                                            items: TroubleId
+                                          doc: The troubles that it tells of.
+                                        - name: commandId
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Id of the TestAlert that asked for it. Null: it is no test.'
+                                          default: null
+                                    doc: The message.
+                                  - name: node
+                                    type: string
+                                    doc: The node that was named last.
+                                  - name: incarnation
+                                    type:
+                                      - 'null'
+                                      - Incarnation
+                                    doc: 'The incarnation whose report is awaited. Null: the last attempt has failed.'
+                                    default: null
+                                  - name: attempt
+                                    type: int
+                                    doc: Number of the last attempt, from 1.
+                                  - name: rounds
+                                    type: int
+                                    doc: Rounds in which every live node has failed.
+                                  - name: tried
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Nodes that were named in this round.
+                                  - name: dueNs
+                                    type: long
+                                    doc: When the report is overdue, or the next attempt is due, in nanoseconds of the AlertClock.
+                            doc: Messages that are not sent yet, oldest first; at most 20.
+                          - name: lastResult
+                            type:
+                              - 'null'
+                              - type: record
+                                name: AlertResult
+                                doc: What became of one attempt to send a message.
+                                fields:
+                                  - name: messageId
+                                    type: string
+                                    doc: Id of the message.
+                                  - name: commandId
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Id of the TestAlert that asked for it. Null: it is no test.'
+                                    default: null
+                                  - name: subject
+                                    type: string
+                                    doc: Subject of the message.
+                                  - name: node
+                                    type: string
+                                    doc: The node that was to send it.
+                                  - name: sent
+                                    type: boolean
+                                    doc: True if the node has sent it.
+                                  - name: detail
+                                    type: string
+                                    doc: Where it went, or why it did not; free text.
+                                  - name: at
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'The node''s wall clock, for people. Null: the node did not report.'
+                                    default: null
+                                  - name: retryInMs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Log time until the next attempt, in milliseconds. Null: there is none, the message
+                                      is sent or given up.'
+                                    default: null
+                            doc: 'What became of the last attempt to send. Null: there was none.'
+                            default: null
+                    doc: 'Alerts and claims. Null: alerts are off and nothing is claimed.'
+                    default: null
               - type: record
                 name: Progress
                 doc: How far the decision maker has come.
@@ -6252,6 +7003,24 @@ components:
                   - name: decisions
                     type: long
                     doc: Sequence number of the newest decision; 0 for none.
+                  - name: clock
+                    type:
+                      - 'null'
+                      - type: record
+                        name: AlertClock
+                        doc: Log time for alerts and claims. It runs only while alerts are on, something is claimed or a message
+                          is unsent.
+                        fields:
+                          - name: nowNs
+                            type: long
+                            doc: Log time that was counted, in nanoseconds.
+                          - name: marks
+                            type:
+                              type: map
+                              values: LogTimerQuote
+                            doc: Per voter, up to which reading of its witness clock time was counted.
+                    doc: 'Log time for alerts and claims. Null: it has never run.'
+                    default: null
               - type: record
                 name: JournalHead
                 doc: How far audit.journal has come.
@@ -7543,8 +8312,8 @@ components:
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 4
-      x-derived-id: 2142258530
+      x-version: 5
+      x-derived-id: 1296316811
       schema:
         type: record
         name: AuditJournalValue
@@ -7648,7 +8417,9 @@ components:
                                     PLACEMENT: where a guest goes. POOL: what the pool of a node''s volumes is fit for, by
                                     the node''s own report; who may come, and who leaves. RESTART_POLICY: restart in place,
                                     relocation or error. RETENTION: what diverged is kept for so long, by the guest''s specification.
-                                    OPERATOR: a person asked for it. PROBE: the guest''s probe.'
+                                    OPERATOR: a person asked for it. PROBE: the guest''s probe. TROUBLE: what stays wrong
+                                    needs a person, until it has been well for the settling time. ALERT: one live node sends
+                                    each message; another is named if it fails or does not report.'
                                   symbols:
                                     - R1_INCARNATION
                                     - R6_SILENCE
@@ -7668,6 +8439,8 @@ components:
                                     - RETENTION
                                     - OPERATOR
                                     - PROBE
+                                    - TROUBLE
+                                    - ALERT
                                 doc: The rule by which it was decided.
                               - name: input
                                 type: Position
@@ -9535,6 +10308,278 @@ components:
                                         doc: 'Id of the snapshot that was promoted last. Null: none ever was.'
                                         default: null
                                   doc: What was left, and where.
+                            - type: record
+                              name: AlertsEnabled
+                              doc: Alerts are on.
+                              fields:
+                                - name: settleMs
+                                  type: long
+                                  doc: Log time for which a trouble must be gone before it is over, in milliseconds.
+                                - name: who
+                                  type: string
+                                  doc: The person who asked for it.
+                            - type: record
+                              name: AlertsDisabled
+                              doc: Alerts are off.
+                              fields:
+                                - name: who
+                                  type: string
+                                  doc: The person who asked for it.
+                            - type: record
+                              name: AlertsFailed
+                              doc: The rules for alerts failed. Alerts are off and all claims have ended, so that other decisions
+                                go on.
+                              fields:
+                                - name: reason
+                                  type: string
+                                  doc: The kind of failure.
+                            - type: record
+                              name: AlertsSilenced
+                              doc: New alert messages are held back.
+                              fields:
+                                - name: silence
+                                  type:
+                                    type: record
+                                    name: AlertSilence
+                                    doc: New alert messages are held back.
+                                    fields:
+                                      - name: who
+                                        type: string
+                                        doc: The person who asked for it.
+                                      - name: why
+                                        type: string
+                                        doc: Why; may be empty.
+                                      - name: at
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: The wall clock of the command, for people and for nodes without a quorum.
+                                      - name: durationMs
+                                        type: long
+                                        doc: For how long, in milliseconds.
+                                      - name: untilNs
+                                        type: long
+                                        doc: When it ends, in nanoseconds of the AlertClock.
+                                  doc: By whom and for how long.
+                            - type: record
+                              name: SilenceEnded
+                              doc: Alert messages are sent again.
+                              fields:
+                                - name: reason
+                                  type: string
+                                  doc: Why, for people.
+                            - type: record
+                              name: TroubleClaimed
+                              doc: A person works on a subject.
+                              fields:
+                                - name: claim
+                                  type:
+                                    type: record
+                                    name: Claim
+                                    doc: A person works on a subject.
+                                    fields:
+                                      - name: subject
+                                        type:
+                                          type: record
+                                          name: Subject
+                                          doc: 'What a person can work on: the cluster, a node or a guest.'
+                                          fields:
+                                            - name: kind
+                                              type:
+                                                type: enum
+                                                name: SubjectKind
+                                                doc: 'What a subject is. CLUSTER: the cluster as a whole. NODE: a node. GUEST:
+                                                  a guest.'
+                                                symbols:
+                                                  - CLUSTER
+                                                  - NODE
+                                                  - GUEST
+                                              doc: What it is.
+                                            - name: name
+                                              type: string
+                                              doc: Name of the node or guest; "cluster" for the cluster.
+                                        doc: What is claimed.
+                                      - name: who
+                                        type: string
+                                        doc: The person.
+                                      - name: why
+                                        type: string
+                                        doc: That person's note; may be empty.
+                                      - name: at
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: The wall clock of the command, for people.
+                                      - name: sinceNs
+                                        type: long
+                                        doc: When it was claimed, in nanoseconds of the AlertClock.
+                                      - name: wellSinceNs
+                                        type:
+                                          - 'null'
+                                          - long
+                                        doc: 'Since when the subject is well, in nanoseconds of the AlertClock. Null: it is
+                                          not.'
+                                        default: null
+                                  doc: Who, and on what. It replaces an earlier claim of that subject.
+                            - type: record
+                              name: ClaimEnded
+                              doc: Nobody works on the subject any more.
+                              fields:
+                                - name: subject
+                                  type: Subject
+                                  doc: What was claimed.
+                                - name: who
+                                  type: string
+                                  doc: Whose claim it was.
+                                - name: reason
+                                  type: string
+                                  doc: Why it ended, for people.
+                            - type: record
+                              name: TroubleOpened
+                              doc: Something needs a person.
+                              fields:
+                                - name: trouble
+                                  type:
+                                    type: record
+                                    name: TroubleId
+                                    doc: One cause of trouble.
+                                    fields:
+                                      - name: kind
+                                        type:
+                                          type: enum
+                                          name: TroubleIdKind
+                                          doc: 'The cause of a trouble. CLUSTER: the cluster is frozen, suspended or in a
+                                            cold start. NODE: a node is not live, with what follows for its guests and copies.
+                                            GUARD: a node has no guard. POOL: a node''s pool is not fit. COPIES: copies on
+                                            a live node are late. GUEST: a guest waits, is in error or does not answer. REPLICATION:
+                                            a guest''s replication is paused or makes no snapshots.'
+                                          symbols:
+                                            - CLUSTER
+                                            - NODE
+                                            - GUARD
+                                            - POOL
+                                            - COPIES
+                                            - GUEST
+                                            - REPLICATION
+                                        doc: What is wrong.
+                                      - name: name
+                                        type: string
+                                        doc: The node or guest; "cluster" for the cluster; "*" for all guests that found no
+                                          room in the list of troubles.
+                                  doc: Its cause.
+                                - name: says
+                                  type: string
+                                  doc: What is wrong, for people.
+                            - type: record
+                              name: TroubleClosed
+                              doc: A trouble has been gone for the settling time.
+                              fields:
+                                - name: trouble
+                                  type: TroubleId
+                                  doc: Its cause.
+                                - name: lastedNs
+                                  type: long
+                                  doc: Log time from its beginning until it was last seen, in nanoseconds.
+                            - type: record
+                              name: AlertOrdered
+                              doc: That incarnation of that node is to send the message and to file an AlertReport.
+                              fields:
+                                - name: message
+                                  type:
+                                    type: record
+                                    name: AlertMessage
+                                    doc: A message for people.
+                                    fields:
+                                      - name: id
+                                        type: string
+                                        doc: The same in each attempt, and in no other message. Letters, digits, "-", "_"
+                                          and ".".
+                                      - name: kind
+                                        type:
+                                          type: enum
+                                          name: AlertMessageKind
+                                          doc: 'What a message tells. TROUBLE: something needs a person. FAILOVER: where the
+                                            guests of a lost node run now. OVER: troubles are over. TEST: a person asked for
+                                            a test.'
+                                          symbols:
+                                            - TROUBLE
+                                            - FAILOVER
+                                            - OVER
+                                            - TEST
+                                        doc: What it tells.
+                                      - name: subject
+                                        type: string
+                                        doc: 'One line without free text: fixed words, numbers, and names of nodes and guests.'
+                                      - name: body
+                                        type: string
+                                        doc: Plain text in lines; may quote free text.
+                                      - name: troubles
+                                        type:
+                                          type: array
+                                          items: TroubleId
+                                        doc: The troubles that it tells of.
+                                      - name: commandId
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Id of the TestAlert that asked for it. Null: it is no test.'
+                                        default: null
+                                  doc: What to send.
+                                - name: node
+                                  type: string
+                                  doc: The node that is to send it.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: Any other incarnation ignores the order.
+                                - name: attempt
+                                  type: int
+                                  doc: 1 for the first order of this message, one more for each.
+                            - type: record
+                              name: AlertAnswered
+                              doc: An attempt to send a message has ended.
+                              fields:
+                                - name: result
+                                  type:
+                                    type: record
+                                    name: AlertResult
+                                    doc: What became of one attempt to send a message.
+                                    fields:
+                                      - name: messageId
+                                        type: string
+                                        doc: Id of the message.
+                                      - name: commandId
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Id of the TestAlert that asked for it. Null: it is no test.'
+                                        default: null
+                                      - name: subject
+                                        type: string
+                                        doc: Subject of the message.
+                                      - name: node
+                                        type: string
+                                        doc: The node that was to send it.
+                                      - name: sent
+                                        type: boolean
+                                        doc: True if the node has sent it.
+                                      - name: detail
+                                        type: string
+                                        doc: Where it went, or why it did not; free text.
+                                      - name: at
+                                        type:
+                                          - 'null'
+                                          - type: long
+                                            logicalType: timestamp-millis
+                                        doc: 'The node''s wall clock, for people. Null: the node did not report.'
+                                        default: null
+                                      - name: retryInMs
+                                        type:
+                                          - 'null'
+                                          - long
+                                        doc: 'Log time until the next attempt, in milliseconds. Null: there is none, the message
+                                          is sent or given up.'
+                                        default: null
+                                  doc: What became of it.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -56,7 +56,7 @@ public final class TopicCatalogue {
 
     public static final Topic OPERATOR_COMMANDS = new Topic(
             "operator.commands",
-            "the guest or node it is about",
+            "the guest or node it is about, or \"cluster\"",
             "operators",
             "What people ask of the cluster, with who, why and when; each is answered on cluster.events.",
             false,
@@ -100,12 +100,13 @@ public final class TopicCatalogue {
 
     public static final Topic FENCE_REPORTS = new Topic(
             "fence.reports",
-            "the node that was to be powered off",
-            "the recovery service of the node that ran the fence agent",
-            "What fence agents said. This release asks no agent: every FenceReport is refused as unasked and fences no node.",
+            "the node that was to be powered off, or to send an alert",
+            "the recovery service of the node that ran the fence agent or sent the alert",
+            "What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused as "
+                    + "unasked and fences no node.",
             false,
             false,
-            List.of("FenceReport"),
+            List.of("FenceReport", "AlertReport"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 

@@ -3,6 +3,7 @@ package dev.holdfast.encoding;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry;
+import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
@@ -23,7 +24,7 @@ final class RecordTypes {
 
     static final List<Class<?>> ALL = Stream.of(
                     NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, GuestSpecChange.class, OperatorCommand.class,
-                    GuestEvent.GuestCommand.class, GuestReport.class, FenceNode.class, FenceReport.class,
+                    GuestEvent.GuestCommand.class, GuestReport.class, FenceNode.class, FenceReport.class, AlertReport.class,
                     GuestEvent.ReplicaCommand.class, ReplicaReport.class, Decision.class, ClusterView.class,
                     Progress.class, JournalHead.class, NodeState.class, GuestState.class, JournalEntry.class, DeadLetter.class)
             .flatMap(RecordTypes::records)

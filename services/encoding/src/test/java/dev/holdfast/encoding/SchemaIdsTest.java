@@ -121,7 +121,8 @@ class SchemaIdsTest {
     @Test
     void anIdThatIsDerivedFromAnotherSchemaIsRefused() {
         refused(registered(1, entry(REPORTS, SETTINGS.id())), "the id " + SETTINGS.id()
-                + " is given to fence.reports-value version 1 and derived from the content of "
+                + " is given to fence.reports-value version " + REPORTS.version()
+                + " and derived from the content of "
                 + "cluster.settings-value version " + SETTINGS.version());
     }
 
@@ -134,13 +135,14 @@ class SchemaIdsTest {
     @Test
     void oneIdForTwoSchemasIsRefused() {
         refused(registered(1, entry(REPORTS, 12), entry(SETTINGS, 12)),
-                "the id 12 is given to fence.reports-value version 1 and to cluster.settings-value version " + SETTINGS.version());
+                "the id 12 is given to fence.reports-value version " + REPORTS.version()
+                + " and to cluster.settings-value version " + SETTINGS.version());
     }
 
     @Test
     void twoIdsForOneSchemaAreRefused() {
         refused(registered(1, entry(REPORTS, 12), entry(REPORTS, 13)),
-                "two ids are given to fence.reports-value version 1");
+                "two ids are given to fence.reports-value version " + REPORTS.version());
     }
 
     private void refused(RegisteredSchemas registered, String sentence) {

@@ -3,6 +3,7 @@ package dev.holdfast.audit.receipt;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt.Asked;
 import dev.holdfast.audit.receipt.Receipt.Kept;
+import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
@@ -237,6 +238,7 @@ public final class Receipts {
             case GuestEvent about -> about.guest().equals(guest);
             case NodeEvent about -> ranOn.test(about.node());
             case ClusterEvent.CommandAnswered answer -> answer.target().equals(guest);
+            case AttentionEvent _ -> false;
             case ClusterEvent.SettingsApplied _, ClusterEvent.ClusterFrozen _, ClusterEvent.ClusterThawed _,
                     ClusterEvent.DecisionsSuspended _, ClusterEvent.DecisionsResumed _,
                     ClusterEvent.ColdStartNoticed _, ClusterEvent.ColdStartEnded _ -> true;

@@ -30,6 +30,9 @@ public final class RuleWords {
             case OPERATOR -> "an operator asked for it";
             case PROBE -> "the guest's probe reported it";
             case POOL -> "the health and free space of the node's pool";
+            case TROUBLE -> "what stays wrong needs a person; a trouble or a claim ends when its subject has been well "
+                    + "for the settling time";
+            case ALERT -> "one live node sends each alert; another is named if it fails or does not report within 60 s";
         };
     }
 }

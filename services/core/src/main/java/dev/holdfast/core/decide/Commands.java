@@ -23,7 +23,14 @@ final class Commands {
         if (turn.state().answered().contains(command.id())) {
             return;
         }
+        String changed = SeenRule.refusalOf(turn.state(), command);
+        if (changed != null) {
+            answer(turn, command, Answer.no(changed));
+            return;
+        }
         switch (command.request()) {
+            case OperatorCommand.AttentionRequest request ->
+                answer(turn, command, Answer.no("this release has no rules for alerts and claims yet"));
             case OperatorCommand.DeclareGuest declare -> { }
             case OperatorCommand.ConfirmOff confirmed -> { }
             case OperatorCommand.DrainNode drain -> onNode(turn, command, drain.node(), NodeCommands::drain);

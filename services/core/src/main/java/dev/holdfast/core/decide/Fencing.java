@@ -155,7 +155,8 @@ final class Fencing implements Stage {
             return;
         }
         NodeState node = turn.state().node(confirm.node());
-        String refusal = switch (node.liveness()) {
+        String changed = SeenRule.refusalOf(turn.state(), command);
+        String refusal = changed != null ? changed : switch (node.liveness()) {
             case ABSENT -> turn.state().isNode(confirm.node())
                     ? confirm.node() + " has never beaten: it runs nothing"
                     : Commands.noNode(turn.state(), confirm.node());

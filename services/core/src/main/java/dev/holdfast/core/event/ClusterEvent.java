@@ -3,7 +3,11 @@ package dev.holdfast.core.event;
 import dev.holdfast.core.message.ClusterSettings;
 
 /** A decision about the cluster as a whole. */
-public sealed interface ClusterEvent extends Event {
+public sealed interface ClusterEvent extends Event
+        permits ClusterEvent.SettingsApplied, ClusterEvent.SettingsRefused, ClusterEvent.ClusterFrozen,
+                ClusterEvent.ClusterThawed, ClusterEvent.DecisionsSuspended, ClusterEvent.DecisionsResumed,
+                ClusterEvent.ColdStartNoticed, ClusterEvent.ColdStartEnded, ClusterEvent.RecordRefused,
+                ClusterEvent.CommandAnswered, AttentionEvent {
 
     @Override
     default String entity() {

@@ -37,5 +37,9 @@ public enum Rule {
     /** A person asked for it. */
     OPERATOR,
     /** The guest's probe. */
-    PROBE
+    PROBE,
+    /** What stays wrong needs a person, until it has been well for the settling time. */
+    TROUBLE,
+    /** One live node sends each message; another is named if it fails or does not report. */
+    ALERT
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.message;
 
+import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.node.ShutdownPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +11,15 @@ import java.time.Instant;
  *
  * @param id a UUID chosen by the writer; a second record with the same id is ignored
  * @param at the writer's wall clock, for people; decides nothing
+ * @param seen what the person saw when asking; null to be judged by the present state alone
  */
-public record OperatorCommand(String id, String who, String why, Instant at, Request request) implements Message {
+public record OperatorCommand(String id, String who, String why, Instant at, Request request, Seen seen)
+        implements Message {
+
+    /** One that is judged by the present state alone. */
+    public OperatorCommand(String id, String who, String why, Instant at, Request request) {
+        this(id, who, why, at, request, null);
+    }
 
     /** What is asked. */
     public sealed interface Request {
@@ -197,6 +205,60 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
 
     /** A person confirms that the node is powered off: its guests cannot run. */
     public record ConfirmOff(String node) implements NodeRequest {}
+
+    /** What is asked about claims and alerts. It changes nothing of what runs where. */
+    public sealed interface AttentionRequest extends Request {
+
+        @Override
+        default String target() {
+            return Subject.CLUSTER.name();
+        }
+    }
+
+    /**
+     * The person who asks works on that subject.
+     *
+     * @param takeOver true to replace another person's claim
+     */
+    public record ClaimTrouble(Subject subject, boolean takeOver) implements AttentionRequest {
+        @Override
+        public String target() {
+            return subject.name();
+        }
+    }
+
+    /** The person who asks no longer works on that subject. */
+    public record ReleaseTrouble(Subject subject) implements AttentionRequest {
+        @Override
+        public String target() {
+            return subject.name();
+        }
+    }
+
+    /**
+     * Turns alerts on, or changes their settling time.
+     *
+     * @param settle log time for which a trouble must be gone before it is over, 1 s to 24 h; null for 10 minutes
+     */
+    public record EnableAlerts(Duration settle) implements AttentionRequest {}
+
+    /** Turns alerts off. */
+    public record DisableAlerts() implements AttentionRequest {}
+
+    /**
+     * Holds new messages back. What is still wrong afterwards is sent then.
+     *
+     * @param duration log time, at most 7 days; zero ends the silence
+     */
+    public record SilenceAlerts(Duration duration) implements AttentionRequest {}
+
+    /**
+     * Has one node try once to send a test message, also while alerts are off or silenced. The result is an
+     * {@code AlertAnswered} with this command's id.
+     *
+     * @param node null for any live node
+     */
+    public record TestAlert(String node) implements AttentionRequest {}
 
     @Override
     public String summary() {

@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.Map;
  * @param epochs greatest epoch ever issued or seen; epochs are never reused
  * @param decisions sequence number of the newest decision
  * @param answered ids of the newest commands answered, oldest first, at most {@link #ANSWERED_KEPT}
+ * @param attention alerts and claims
+ * @param clock log time for alerts and claims
  */
 public record ClusterState(
         ClusterSettings settings,
@@ -26,7 +29,9 @@ public record ClusterState(
         long decisions,
         List<String> answered,
         Map<String, NodeState> nodes,
-        Map<String, GuestState> guests) {
+        Map<String, GuestState> guests,
+        Attention attention,
+        AlertClock clock) {
 
     /** How many command ids are remembered against repetition. */
     public static final int ANSWERED_KEPT = 256;
@@ -38,6 +43,15 @@ public record ClusterState(
         answered = List.copyOf(answered);
         nodes = Sorted.map(nodes);
         guests = Sorted.map(guests);
+    }
+
+    /** One without alerts and claims. */
+    public ClusterState(
+            ClusterSettings settings, long nextOffset, boolean suspended, Frozen frozen, ColdStart coldStart,
+            long epochs, long decisions, List<String> answered, Map<String, NodeState> nodes,
+            Map<String, GuestState> guests) {
+        this(settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
+                Attention.NONE, AlertClock.ZERO);
     }
 
     public boolean isVoter(String node) {
@@ -72,67 +86,86 @@ public record ClusterState(
     /** This state as if the nodes and the settings were others. */
     public ClusterState with(ClusterSettings otherSettings, Map<String, NodeState> otherNodes) {
         return new ClusterState(
-                otherSettings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, otherNodes, guests);
+                otherSettings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, otherNodes,
+                guests, attention, clock);
     }
 
     ClusterState withNode(NodeState node) {
         return new ClusterState(
-                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered,
-                Sorted.with(nodes, node.name(), node), guests);
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, Sorted.with(nodes,
+                node.name(), node), guests, attention, clock);
     }
 
     ClusterState withGuest(GuestState guest) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                Sorted.with(guests, guest.name(), guest));
+                Sorted.with(guests, guest.name(), guest), attention, clock);
     }
 
     ClusterState withoutGuest(String name) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                Sorted.without(guests, name));
+                Sorted.without(guests, name), attention, clock);
     }
 
     ClusterState withSettings(ClusterSettings next) {
         return new ClusterState(
-                next, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests);
+                next, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
+                clock);
     }
 
     ClusterState withNextOffset(long next) {
         return new ClusterState(
-                settings, next, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests);
+                settings, next, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
+                clock);
     }
 
     ClusterState withSuspended(boolean next) {
         return new ClusterState(
-                settings, nextOffset, next, frozen, coldStart, epochs, decisions, answered, nodes, guests);
+                settings, nextOffset, next, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
+                clock);
     }
 
     ClusterState withFrozen(Frozen next) {
         return new ClusterState(
-                settings, nextOffset, suspended, next, coldStart, epochs, decisions, answered, nodes,
-                guests);
+                settings, nextOffset, suspended, next, coldStart, epochs, decisions, answered, nodes, guests, attention,
+                clock);
     }
 
     ClusterState withColdStart(ColdStart next) {
         return new ClusterState(
-                settings, nextOffset, suspended, frozen, next, epochs, decisions, answered, nodes, guests);
+                settings, nextOffset, suspended, frozen, next, epochs, decisions, answered, nodes, guests, attention,
+                clock);
     }
 
     ClusterState withEpoch(long seen) {
         return new ClusterState(
-                settings, nextOffset, suspended, frozen, coldStart, Math.max(epochs, seen), decisions, answered, nodes, guests);
+                settings, nextOffset, suspended, frozen, coldStart, Math.max(epochs, seen), decisions, answered, nodes,
+                guests, attention, clock);
     }
 
     ClusterState withAnswered(List<String> ids) {
         return new ClusterState(
-                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, ids, nodes, guests);
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, ids, nodes, guests, attention,
+                clock);
+    }
+
+    ClusterState withAttention(Attention next) {
+        return new ClusterState(
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, next,
+                clock);
+    }
+
+    ClusterState withClock(AlertClock next) {
+        return new ClusterState(
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
+                attention, next);
     }
 
     /** The state after one more decision was numbered. */
     public ClusterState withDecision() {
         return new ClusterState(
-                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions + 1, answered, nodes,
-                guests);
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions + 1, answered, nodes, guests,
+                attention, clock);
     }
 }

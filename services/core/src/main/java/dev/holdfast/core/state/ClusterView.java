@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
 import java.util.List;
 import java.util.Map;
@@ -14,25 +15,34 @@ import java.util.Map;
  * @param coldStart null unless a cold start is in question or under way
  * @param epochs greatest epoch ever issued or seen; epochs are never reused
  * @param answered ids of the newest commands answered, oldest first
+ * @param attention alerts and claims; null, as older schemas give it, stands for none
  */
 public record ClusterView(
         ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
-        List<String> answered) {
+        List<String> answered, Attention attention) {
 
     public ClusterView {
         answered = List.copyOf(answered);
+        attention = attention == null ? Attention.NONE : attention;
+    }
+
+    /** One without alerts and claims. */
+    public ClusterView(
+            ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
+            List<String> answered) {
+        this(settings, suspended, frozen, coldStart, epochs, answered, Attention.NONE);
     }
 
     public static ClusterView of(ClusterState state) {
         return new ClusterView(
                 state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),
-                state.answered());
+                state.answered(), state.attention());
     }
 
     /** The whole state, put together again from its entities. */
     public ClusterState with(Progress progress, Map<String, NodeState> nodes, Map<String, GuestState> guests) {
         return new ClusterState(
                 settings, progress.nextOffset(), suspended, frozen, coldStart, epochs, progress.decisions(),
-                answered, nodes, guests);
+                answered, nodes, guests, attention, progress.clock());
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
@@ -47,6 +48,7 @@ public final class Fold {
             case ClusterEvent.ColdStartEnded ended -> state.withColdStart(null);
             case ClusterEvent.RecordRefused refused -> state;
             case ClusterEvent.CommandAnswered answered -> state.withAnswered(remembering(state, answered.commandId()));
+            case AttentionEvent attention -> AttentionFold.apply(state, attention);
         };
     }
 

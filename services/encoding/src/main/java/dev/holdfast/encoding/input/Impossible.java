@@ -1,5 +1,6 @@
 package dev.holdfast.encoding.input;
 
+import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
@@ -47,6 +48,7 @@ record Impossible(String field, String found, String reason) {
             case OperatorCommand command -> command.request().target();
             case GuestReport report -> report.guest();
             case FenceReport report -> report.node();
+            case AlertReport report -> report.node();
             case ReplicaReport report -> report.guest();
             default -> null;
         };

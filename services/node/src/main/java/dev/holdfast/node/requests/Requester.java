@@ -22,7 +22,8 @@ sealed interface Requester {
     /** The record with the proven name before what it says of its author; empty if it is nothing that is asked here. */
     default Optional<Record> named(Record body) {
         return Optional.ofNullable(switch (body) {
-            case OperatorCommand it -> new OperatorCommand(it.id(), beside(it.who()), it.why(), it.at(), it.request());
+            case OperatorCommand it ->
+                new OperatorCommand(it.id(), beside(it.who()), it.why(), it.at(), it.request(), it.seen());
             case GuestSpecChange it ->
                 new GuestSpecChange(it.commandId(), beside(it.who()), it.why(), it.at(), it.spec(), it.earlier());
             case ClusterSettings it -> it.next(it.version() - 1, it.timing(), beside(it.who()), it.why());
@@ -46,7 +47,9 @@ sealed interface Requester {
                 OperatorCommand.RequestStart.class, OperatorCommand.RequestStop.class, OperatorCommand.RequestDisable.class,
                 OperatorCommand.Switchover.class, OperatorCommand.ClearGuest.class, OperatorCommand.RequestReplication.class,
                 OperatorCommand.ResumeReplication.class, OperatorCommand.DrillGuest.class, OperatorCommand.DrainNode.class,
-                OperatorCommand.ShutdownNode.class, OperatorCommand.BeginMaintenance.class, OperatorCommand.EndMaintenance.class);
+                OperatorCommand.ShutdownNode.class, OperatorCommand.BeginMaintenance.class, OperatorCommand.EndMaintenance.class,
+                OperatorCommand.ClaimTrouble.class, OperatorCommand.ReleaseTrouble.class, OperatorCommand.TestAlert.class,
+                OperatorCommand.SilenceAlerts.class);
 
         @Override
         public Optional<String> refusal(Optional<Record> body) {

@@ -3,6 +3,7 @@ package dev.holdfast.view.receipt;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipt.Kind;
 import dev.holdfast.audit.receipt.Receipt.Step;
+import dev.holdfast.audit.why.RuleWords;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.Timing;
@@ -195,6 +196,7 @@ public final class ReceiptWords {
             case RETENTION -> "a divergent branch is kept for a limited time";
             case OPERATOR -> "an operator asked for it";
             case PROBE -> "its service did not answer";
+            case TROUBLE, ALERT -> RuleWords.of(rule);
         };
     }
 

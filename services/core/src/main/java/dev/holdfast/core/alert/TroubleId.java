@@ -1,0 +1,54 @@
+package dev.holdfast.core.alert;
+
+/**
+ * One cause of trouble.
+ *
+ * @param name the node or guest, {@code cluster}, or {@link #OTHER_GUESTS}
+ */
+public record TroubleId(Kind kind, String name) {
+
+    /** Stands for all guests that found no room in the list of troubles. */
+    public static final String OTHER_GUESTS = "*";
+
+    /** What is wrong. */
+    public enum Kind {
+        /** The cluster is frozen, suspended or in a cold start. */
+        CLUSTER,
+        /** A node is not live, with what follows for its guests and copies. */
+        NODE,
+        /** A node has no guard. */
+        GUARD,
+        /** A node's pool is not fit. */
+        POOL,
+        /** Copies on a live node are late. */
+        COPIES,
+        /** A guest waits, is in error or does not answer. */
+        GUEST,
+        /** A guest's replication is paused or makes no snapshots. */
+        REPLICATION
+    }
+
+    /** What a person claims who works on it. */
+    public Subject subject() {
+        return switch (kind) {
+            case CLUSTER -> Subject.CLUSTER;
+            case NODE, GUARD, POOL, COPIES -> Subject.node(name);
+            case GUEST, REPLICATION -> name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
+        };
+    }
+
+    /** As in a sentence, without free text: {@code the pool of node a}. Stored in decisions: never reword it. */
+    @Override
+    public String toString() {
+        String guest = name.equals(OTHER_GUESTS) ? "further guests" : "guest " + name;
+        return switch (kind) {
+            case CLUSTER -> "the cluster";
+            case NODE -> "node " + name;
+            case GUARD -> "the guard of node " + name;
+            case POOL -> "the pool of node " + name;
+            case COPIES -> "the copies on node " + name;
+            case GUEST -> guest;
+            case REPLICATION -> "the replication of " + guest;
+        };
+    }
+}
