@@ -18,7 +18,6 @@ import java.util.function.LongSupplier;
 /** What is known of a cluster, and how old it is. One thread gives it batches; any thread may ask. */
 final class LiveState implements Readings {
 
-    static final String STARTING = "The console is reading the log.";
     static final String NO_DECISIONS = "The cluster has made no decisions yet: its quorum service is still starting.";
     static final String SILENT = "Nothing new arrives from the log: it stands still, or its brokers do not answer.";
 
@@ -34,7 +33,7 @@ final class LiveState implements Readings {
     private LogFold fold = new LogFold();
     private boolean isFolding = true;
     private volatile Known known;
-    private volatile String fault = STARTING;
+    private volatile String fault = Reading.STARTING;
     /** Null until the nodes have been asked. */
     private volatile List<Finding> reported;
     private volatile Map<String, Outage> measured = Map.of();
@@ -111,7 +110,7 @@ final class LiveState implements Readings {
         long now = nanos.getAsLong();
         Instant at = wall.instant();
         if (last == null || findings == null && now - last.firstAt() < FIRST_WAIT.toNanos()) {
-            return new Reading(at, null, List.of(), problem.isEmpty() ? STARTING : problem);
+            return new Reading(at, null, List.of(), problem.isEmpty() ? Reading.STARTING : problem);
         }
         LogFold.Snapshot read = last.snapshot();
         Duration age = last.freshAt().isPresent()

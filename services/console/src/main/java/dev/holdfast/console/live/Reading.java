@@ -15,6 +15,9 @@ import java.util.List;
  */
 public record Reading(Instant at, Overview overview, List<Occurrence> events, String problem) {
 
+    /** The problem until the log has been read for the first time, unless something fails. */
+    public static final String STARTING = "The console is reading the log.";
+
     public Reading {
         events = List.copyOf(events);
     }

@@ -72,7 +72,7 @@ class LiveStateTest {
         takeBehindOn(CLUSTER_EVENTS, entities(well));
 
         assertThat(live.now().overview()).isNull();
-        assertThat(live.now().problem()).isEqualTo(LiveState.STARTING);
+        assertThat(live.now().problem()).isEqualTo(Reading.STARTING);
 
         take(List.of());
         assertThat(live.now().overview().state()).isEqualTo(well);

@@ -53,6 +53,11 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class ClusterAccess implements AutoCloseable {
 
+    /** Environment variables that name the user, and the file with the password. */
+    public static final String USER_VARIABLE = Login.USER;
+
+    public static final String PASSWORD_FILE_VARIABLE = Login.PASSWORD_FILE;
+
     /** How long a record of an operator is tried before it counts as not written. */
     private static final Duration WRITE_WITHIN = Duration.ofSeconds(10);
 
