@@ -1,0 +1,99 @@
+package dev.holdfast.node.alerts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.node.process.JavaProgram;
+import java.io.File;
+import java.io.IOException;
+import java.io.Writer;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Sends each message from a short-lived JVM. The node's own JVM cannot do it: it resolves names from its hosts file
+ * only, so it would find no mail server. A process can also be killed when its time is up, wherever it waits.
+ */
+final class SenderProcess implements Sender {
+
+    /** The process ends by itself so much later than it is killed. */
+    private static final Duration ORPHAN_GRACE = Duration.ofSeconds(5);
+
+    private final NodeFolder node;
+
+    SenderProcess(NodeFolder node) {
+        this.node = node;
+    }
+
+    @Override
+    public Outcome send(Channel channel, Alert alert, Duration within) throws InterruptedException {
+        Process process;
+        try {
+            process = new ProcessBuilder(command(channel, within.plus(ORPHAN_GRACE)))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException | URISyntaxException cannot) {
+            return Outcome.failed(channel, "cannot start the sender: " + cannot.getMessage());
+        }
+        try {
+            Thread.startVirtualThread(() -> write(alert, process));
+            if (!process.waitFor(within)) {
+                return Outcome.failed(channel, "no answer in time. Check the server's address and the firewall");
+            }
+            return process.inputReader(UTF_8)
+                    .lines()
+                    .flatMap(line -> outcome(line).stream())
+                    .findFirst()
+                    .orElseGet(() -> Outcome.failed(channel, "the sender ended with code " + process.exitValue()));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static void write(Alert alert, Process process) {
+        try (Writer input = process.outputWriter(UTF_8)) {
+            SenderMain.input(alert).store(input, null);
+        } catch (IOException ended) {
+            // Its exit code tells why.
+        }
+    }
+
+    /** The JVM may print warnings, too. */
+    private static Optional<Outcome> outcome(String line) {
+        return Stream.of(Outcome.Reach.values())
+                .filter(reach -> line.startsWith(reach + " "))
+                .findFirst()
+                .map(reach -> new Outcome(reach, line.substring(reach.name().length())));
+    }
+
+    private List<String> command(Channel channel, Duration limit) throws URISyntaxException {
+        JavaProgram program = JavaProgram.ofThisProcess();
+        return List.of(
+                program.java().toString(),
+                "-Xmx96m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-cp",
+                program.classPath() + jarsBesideThis(),
+                SenderMain.class.getName(),
+                node.root().toString(),
+                channel.name(),
+                String.valueOf(limit.toMillis()));
+    }
+
+    /** A supervisor of an older release starts the node with the jars that it knew, and those for mail are not among them. */
+    private static String jarsBesideThis() throws URISyntaxException {
+        Path code = Path.of(SenderProcess.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        return code.toString().endsWith(".jar") ? File.pathSeparator + code.resolveSibling("*") : "";
+    }
+}
