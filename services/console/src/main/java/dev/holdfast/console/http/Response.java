@@ -1,6 +1,7 @@
 package dev.holdfast.console.http;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +14,13 @@ public sealed interface Response {
 
     static Content html(int status, String page) {
         return new Content(status, "text/html; charset=utf-8", page.getBytes(StandardCharsets.UTF_8), Map.of());
+    }
+
+    /** A {@link Redirect} with more headers. */
+    static Content seeOther(String location, Map<String, String> headers) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("Location", location);
+        return new Content(303, "text/plain; charset=utf-8", new byte[0], all);
     }
 
     /**

@@ -21,4 +21,9 @@ public interface Visitor {
      * @throws dev.holdfast.view.Failure if the person may only look, or the password no longer works
      */
     ClusterAccess connect();
+
+    /** Whether the session is over. Its streams end then. */
+    default boolean hasLeft() {
+        return false;
+    }
 }

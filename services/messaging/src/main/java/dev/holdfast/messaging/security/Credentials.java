@@ -46,12 +46,22 @@ public sealed interface Credentials {
     /**
      * A person or a tool of theirs, by name and password (SCRAM-SHA-512 over TLS).
      *
-     * @param passwordFile holds nothing but the password; read when a client is made
+     * @param passwordFile holds nothing but the password; read when a client is made. Null if it was typed
+     * @param typed the password, if it is in no file
      * @param authority PEM: certificates of whoever signs those of the brokers
      */
-    record NameAndPassword(String user, Path passwordFile, Path authority) implements Credentials {
+    record NameAndPassword(String user, Path passwordFile, Password typed, Path authority) implements Credentials {
 
         private static final String MECHANISM = "SCRAM-SHA-512";
+
+        public NameAndPassword(String user, Path passwordFile, Path authority) {
+            this(user, passwordFile, null, authority);
+        }
+
+        /** With a password that stays in memory. */
+        public static NameAndPassword typed(String user, String password, Path authority) {
+            return new NameAndPassword(user, null, new Password(password), authority);
+        }
 
         /** @throws UncheckedIOException if the file cannot be read */
         @Override
@@ -61,13 +71,21 @@ public sealed interface Credentials {
             settings.put(SaslConfigs.SASL_MECHANISM, MECHANISM);
             // A Password, so that nobody prints it.
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, new Password(
-                    "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user
-                            + "\" password=\"" + password() + "\";"));
+                    "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + quoted(user)
+                            + " password=" + quoted(password()) + ";"));
             return settings;
+        }
+
+        /** As Kafka's parser reads a string, so that no password can add an option or a login module. */
+        private static String quoted(String text) {
+            return '"' + text.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r") + '"';
         }
 
         /** @throws UncheckedIOException if the file cannot be read */
         public String password() {
+            if (typed != null) {
+                return typed.value();
+            }
             try {
                 return Files.readString(passwordFile).replace("\uFEFF", "").strip();
             } catch (IOException unreadable) {

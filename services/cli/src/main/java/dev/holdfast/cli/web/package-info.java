@@ -1,0 +1,2 @@
+/** The command that serves the web console. */
+package dev.holdfast.cli.web;

@@ -1,0 +1,27 @@
+package dev.holdfast.console.login;
+
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import java.util.Optional;
+
+/** Checks passwords. The name is empty where there is one password for everybody. */
+public interface Accounts {
+
+    /** May take some seconds. */
+    Proof prove(String name, String password);
+
+    /** The password, if it is in a file of the console or of the cluster anyway. */
+    default Optional<String> kept(String name) {
+        return Optional.empty();
+    }
+
+    /** For a session from before a restart, of which only the SHA-256 of the password is left. */
+    default Proof proveHash(String name, String passwordHash) {
+        return new Proof.Refused();
+    }
+
+    /** A new connection to the cluster as this person; the caller closes it. */
+    default ClusterAccess connect(String name, String password) {
+        throw Failure.failed("This console only reads.");
+    }
+}

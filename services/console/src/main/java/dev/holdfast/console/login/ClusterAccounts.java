@@ -1,0 +1,129 @@
+package dev.holdfast.console.login;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.console.http.StateFolder;
+import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.AccessTopic;
+import dev.holdfast.messaging.security.Credentials;
+import dev.holdfast.messaging.security.Role;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The accounts of a cluster with access control. A broker checks the password, and the access list has the role. */
+public final class ClusterAccounts implements Accounts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterAccounts.class);
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,29}");
+    /** Passwords are made by {@link ClusterSecrets#newPassword}. */
+    private static final Pattern PASSWORD = Pattern.compile("\\p{Graph}{1,200}");
+
+    private static final Map<String, Role> SHARED =
+            Map.of(ClusterSecrets.AUDITOR, Role.LOOK, ClusterSecrets.OPERATOR, Role.ADMINISTRATE);
+    private static final int ANSWER_WITHIN_MS = 3_000;
+    private static final String SILENT = "The cluster does not answer, so the password cannot be checked.";
+
+    private final Supplier<ClusterConfig> config;
+    private final ClusterFolder folder;
+
+    public ClusterAccounts(Supplier<ClusterConfig> config, ClusterFolder folder) {
+        this.config = config;
+        this.folder = folder;
+    }
+
+    @Override
+    public Proof prove(String name, String password) {
+        if (!NAME.matcher(name).matches() || !PASSWORD.matcher(password).matches()) {
+            return new Proof.Refused();
+        }
+        try (ClusterAccess access = connect(name, password)) {
+            access.admin()
+                    .describeCluster(new DescribeClusterOptions().timeoutMs(ANSWER_WITHIN_MS))
+                    .clusterId()
+                    .get();
+            return SHARED.containsKey(name)
+                    ? new Proof.Proven(SHARED.get(name))
+                    : listOf(access)
+                            .map(list -> inList(list, name, Tokens.hash(password)))
+                            .orElseGet(Proof.RoleUnknown::new);
+        } catch (ExecutionException failed) {
+            return meaningOf(failed.getCause());
+        } catch (KafkaException | Failure failed) {
+            return meaningOf(failed);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            return new Proof.NoAnswer(SILENT);
+        }
+    }
+
+    /** A broker whose certificate is not trusted also fails the authentication, but says nothing about the password. */
+    static Proof meaningOf(Throwable failed) {
+        if (failed instanceof SaslAuthenticationException) {
+            return new Proof.Refused();
+        }
+        LOG.warn("A password could not be checked: {}", failed.toString());
+        return new Proof.NoAnswer(
+                failed instanceof SslAuthenticationException
+                        ? "The console does not trust the cluster's certificate, so the password cannot be checked."
+                        : SILENT);
+    }
+
+    static Proof inList(AccessList list, String name, String passwordHash) {
+        return Optional.ofNullable(list.people().get(name))
+                .filter(person -> person.passwordHash().equals(passwordHash))
+                .<Proof>map(person -> new Proof.Proven(person.role()))
+                .orElseGet(Proof.Refused::new);
+    }
+
+    private static Optional<AccessList> listOf(ClusterAccess access) {
+        try (Consumer<byte[], byte[]> consumer = access.consumer()) {
+            return Optional.of(new AccessTopic(consumer).readToEnd()).filter(list -> list.version() > 0);
+        } catch (KafkaException noLeader) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Proof proveHash(String name, String passwordHash) {
+        if (SHARED.containsKey(name)) {
+            return new Proof.Refused();
+        }
+        try (ClusterAccess access = LeastRights.open(config.get(), folder)) {
+            return listOf(access).map(list -> inList(list, name, passwordHash)).orElse(new Proof.NoAnswer(SILENT));
+        } catch (KafkaException | Failure failed) {
+            return new Proof.NoAnswer(SILENT);
+        }
+    }
+
+    @Override
+    public Optional<String> kept(String name) {
+        try {
+            return SHARED.containsKey(name)
+                    ? Optional.of(StateFolder.text(folder.secrets().passwordOf(name)))
+                    : Optional.empty();
+        } catch (IOException missing) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public ClusterAccess connect(String name, String password) {
+        ClusterConfig cluster = config.get();
+        return ClusterAccess.as(
+                cluster, Credentials.NameAndPassword.typed(name, password, LeastRights.authority(cluster, folder)));
+    }
+}
