@@ -46,7 +46,8 @@ public final class CopyLines {
                 .orElse(null);
     }
 
-    private static String note(CopyLine line) {
+    /** What went wrong with it; empty for nothing. */
+    public static String note(CopyLine line) {
         List<String> notes = new ArrayList<>();
         Replication replication = line.guest().replication();
         if (line.last() != null && line.last().reason() != null) {

@@ -44,7 +44,7 @@ public final class GuestLines {
         return guest.phase() instanceof GuestPhase.Running && !overview.isCurrent();
     }
 
-    private static String address(GuestState guest) {
+    public static String address(GuestState guest) {
         String own = guest.spec().address();
         return (own == null ? "its node" : own) + ":" + guest.spec().port();
     }
@@ -62,7 +62,7 @@ public final class GuestLines {
     }
 
     /** Why no client reaches a guest that runs, whatever its probe says. */
-    private static Optional<String> cutOff(Overview overview, GuestState guest) {
+    public static Optional<String> cutOff(Overview overview, GuestState guest) {
         return runsOn(overview, guest).map(node -> GuestLinks.refusal(guest.spec(), node));
     }
 
@@ -97,7 +97,8 @@ public final class GuestLines {
         return overview.age(snapshot).map(Span::of).orElse("epoch " + snapshot.epoch() + " no. " + snapshot.sequence());
     }
 
-    private static String outage(Outage last) {
+    /** How long it lasted and what it cost; null for null. */
+    public static String outage(Outage last) {
         if (last == null) {
             return null;
         }
@@ -108,7 +109,8 @@ public final class GuestLines {
                 + ", lost " + (lost == null ? "unknown" : lost.isZero() ? "nothing" : Span.of(lost));
     }
 
-    private static String note(Overview overview, GuestState guest) {
+    /** What else there is to say of it; null for nothing. */
+    public static String note(Overview overview, GuestState guest) {
         String failure = failure(overview, guest);
         if (guest.phase() instanceof GuestPhase.Errored errored) {
             return GuestFindings.because(errored.reason(), overview.lastFailures().get(guest.name()));

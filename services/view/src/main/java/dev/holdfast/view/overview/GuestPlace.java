@@ -14,9 +14,9 @@ import java.util.Locale;
  * @param epoch null if it is bound to no node
  * @param answering null unless it is running
  */
-record GuestPlace(String phase, String node, Long epoch, Boolean answering) {
+public record GuestPlace(String phase, String node, Long epoch, Boolean answering) {
 
-    static GuestPlace of(GuestState guest) {
+    public static GuestPlace of(GuestState guest) {
         return switch (guest.phase()) {
             case GuestPhase.Idle idle -> new GuestPlace(idle(guest), null, null, null);
             case GuestPhase.Promoting promoting ->

@@ -42,7 +42,8 @@ public final class NodeLines {
                 .orElse(null);
     }
 
-    private static Optional<Duration> age(Overview overview, String node) {
+    /** How old its newest heartbeat is; empty if that cannot be told. */
+    public static Optional<Duration> age(Overview overview, String node) {
         Duration all = overview.age();
         Optional<Duration> byOthers = overview.beats().age(node);
         return all == null || all.isZero() ? byOthers
@@ -68,7 +69,8 @@ public final class NodeLines {
         return node.poolStanding() + (newest.sizeBytes() == 0 ? "" : " " + newest.usedPercent() + " %");
     }
 
-    private static PoolHealth newest(Overview overview, NodeState node) {
+    /** Its pool as its newest heartbeat says; null if it has none. */
+    public static PoolHealth newest(Overview overview, NodeState node) {
         return overview.beats().of(node.name()).map(found -> found.beat().pool()).orElse(node.pool());
     }
 

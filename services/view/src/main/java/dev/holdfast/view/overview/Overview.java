@@ -43,6 +43,11 @@ public record Overview(
         return new Overview(state, beats, age, undecided, lastOutages, lastFailures, found);
     }
 
+    /** As it was when the newest heartbeat had just arrived: what can still be said of data that is old. */
+    public Overview asLastRead() {
+        return new Overview(state, beats, Duration.ZERO, Duration.ZERO, lastOutages, lastFailures, reported);
+    }
+
     /** Whether all is well. */
     public ClusterHealth health() {
         boolean cold = state.settings() != null && state.coldStart() != null && state.coldStart().noticed();
@@ -75,7 +80,7 @@ public record Overview(
      * How much of its owner's time a snapshot lags behind the owner's last beat; empty if the owner has another
      * incarnation by now, whose clock cannot be compared.
      */
-    Optional<Duration> age(Snapshot snapshot) {
+    public Optional<Duration> age(Snapshot snapshot) {
         return clocks().age(snapshot);
     }
 
@@ -92,7 +97,7 @@ public record Overview(
     }
 
     /** Log time up to the newest beats: those in the published state may be much older. */
-    Duration elapsed(LogTimer timer) {
+    public Duration elapsed(LogTimer timer) {
         return clocks().elapsed(timer);
     }
 

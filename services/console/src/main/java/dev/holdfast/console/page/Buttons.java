@@ -1,0 +1,33 @@
+package dev.holdfast.console.page;
+
+import dev.holdfast.console.act.Acts;
+import dev.holdfast.console.act.Button;
+import dev.holdfast.console.http.Visitor;
+import dev.holdfast.console.live.Reading;
+import dev.holdfast.core.health.Finding;
+import java.util.List;
+import java.util.function.Function;
+
+/** The buttons for one visitor: none on old data and none in the past. */
+record Buttons(Acts acts, Situation situation, Visitor visitor) {
+
+    List<Button> forFinding(Finding finding) {
+        return offered(reading -> acts.forFinding(reading, visitor, finding));
+    }
+
+    List<Button> forGuest(String guest) {
+        return offered(reading -> acts.forGuest(reading, visitor, guest));
+    }
+
+    List<Button> forNode(String node) {
+        return offered(reading -> acts.forNode(reading, visitor, node));
+    }
+
+    List<Button> forAlerts() {
+        return offered(reading -> acts.forAlerts(reading, visitor));
+    }
+
+    private List<Button> offered(Function<Reading, List<Button>> offer) {
+        return situation.isOld() || situation.isPast() ? List.of() : offer.apply(situation.reading());
+    }
+}

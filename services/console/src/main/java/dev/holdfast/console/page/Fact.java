@@ -1,0 +1,58 @@
+package dev.holdfast.console.page;
+
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.overview.GuestLines;
+import dev.holdfast.view.overview.Overview;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A line on the page of a guest or a node. */
+public record Fact(String name, String value) {
+
+    /** Of what may hold a secret, only that it is there: the names of variables, the kind of the probe. */
+    static List<Fact> of(GuestSpec spec) {
+        ReplicationPolicy copies = spec.replication();
+        return present(
+                new Fact("kind", spec.machine() == null ? "process" : "virtual machine"),
+                new Fact("environment", String.join(", ", new TreeMap<>(spec.environment()).keySet())),
+                new Fact("volume", word(spec.volume())),
+                new Fact("probe", spec.probe().getClass().getSimpleName().toLowerCase(Locale.ROOT) + ", every "
+                        + DurationText.of(spec.probe().timing().interval())),
+                new Fact("copied", "every " + DurationText.of(copies.interval())
+                        + (copies.hook() == null ? "" : ", with a freeze hook")),
+                new Fact("may lose", spec.maxDataLoss() == null ? "no limit" : DurationText.of(spec.maxDataLoss())),
+                new Fact("allowed on", spec.nodes().allowed().isEmpty() ? "any node" : String.join(", ", spec.nodes().allowed())),
+                new Fact("prefers", String.join(", ", spec.nodes().preferred())),
+                new Fact("runs as", spec.runAs() == null ? "" : spec.runAs().user()));
+    }
+
+    static List<Fact> of(GuestState guest, Situation situation) {
+        Overview overview = situation.overview();
+        return present(
+                new Fact("requested", word(guest.requested())),
+                new Fact("address", GuestLines.address(guest)),
+                new Fact("last outage", GuestLines.outage(overview.lastOutages().get(guest.name()))),
+                new Fact("note", situation.masked(GuestLines.note(overview, guest), guest.name())));
+    }
+
+    static List<Fact> of(NodeState node) {
+        return present(
+                new Fact("guard", node.guardKind()),
+                new Fact("incarnation", node.incarnation() == null ? "" : node.incarnation().toString()),
+                new Fact("pool", node.poolVerdict() == null ? "" : node.poolVerdict().says()));
+    }
+
+    private static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static List<Fact> present(Fact... facts) {
+        return Stream.of(facts).filter(fact -> fact.value() != null && !fact.value().isEmpty()).toList();
+    }
+}

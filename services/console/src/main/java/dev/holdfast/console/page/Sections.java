@@ -1,0 +1,148 @@
+package dev.holdfast.console.page;
+
+import dev.holdfast.console.history.Moment;
+import dev.holdfast.console.history.Past;
+import dev.holdfast.console.history.Timeline;
+import dev.holdfast.console.http.Templates;
+import dev.holdfast.core.alert.Subject;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.overview.CopyLine;
+import dev.holdfast.view.read.Occurrence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Renders the parts of one page. A page always has the same parts, so that a stream can fill any of them. */
+final class Sections {
+
+    private static final int ROWS = 50;
+    private static final int NEEDS = 12;
+    private static final int NEWEST_EVENTS = 12;
+
+    private final Address address;
+    private final Situation situation;
+    private final Buttons buttons;
+    private final Past past;
+    private final Selection selection;
+
+    Sections(Address address, Buttons buttons, Past past) {
+        this.address = address;
+        this.situation = buttons.situation();
+        this.buttons = buttons;
+        this.past = past;
+        this.selection = new Selection(address, situation);
+    }
+
+    /** @param moment null for now */
+    Screen screen(Moment moment) {
+        List<Part> parts = new ArrayList<>(switch (address.path()) {
+            case "/" -> List.of(needs(), guests(), nodes(), alerts(), events(NEWEST_EVENTS), outages());
+            case "/guest" -> List.of(guest(), needs(), specification(), copies(), events(NEWEST_EVENTS), outages());
+            case "/node" -> List.of(node(), needs(), guests(), events(NEWEST_EVENTS));
+            case "/guests" -> List.of(guests());
+            case "/copies" -> List.of(copies());
+            default -> List.of(events(ROWS));
+        });
+        if (address.path().equals("/") || address.name() != null) {
+            Timeline timeline = past.timeline(address.scope());
+            parts.add(part("timeline-lanes", "lanes", "timeline", timeline));
+            parts.add(part("timeline-slider", "slider", "timeline", timeline, "moment", moment));
+        }
+        parts.add(part("verdict", "verdict", "verdict", Verdict.of(situation)).withAgesInText());
+        return new Screen(situation.at(), parts, situation.logAge());
+    }
+
+    private Part needs() {
+        List<Need> needs = selection.needs();
+        Map<String, Integer> seen = new HashMap<>();
+        List<NeedCard> cards = new ArrayList<>();
+        for (Need need : needs.subList(0, Math.min(NEEDS, needs.size()))) {
+            String id = "need-" + NeedCard.area(need.first()) + "-" + need.first().subject();
+            int count = seen.merge(id, 1, Integer::sum);
+            cards.add(NeedCard.of(count == 1 ? id : id + "_" + count, need, situation, buttons));
+        }
+        return part("needs", "needs", "cards", cards, "total", needs.size()).withAgesInText();
+    }
+
+    private Part guests() {
+        List<GuestState> guests = selection.guests();
+        Paging paging = new Paging(guests.size(), ROWS, address.page());
+        return list("guest-list", "guestList", paging, paging.of(guests)
+                .map(guest -> part("row-guest-" + guest.name(), "guestRow", "row", GuestRow.of(guest, situation))));
+    }
+
+    private Part nodes() {
+        List<NodeState> nodes = situation.overview().nodes();
+        return list("node-list", "nodeList", null, nodes.stream()
+                .map(node -> part("row-node-" + node.name(), "nodeRow", "row", NodeRow.of(node, situation))));
+    }
+
+    private Part copies() {
+        List<CopyLine> lines = CopyRow.lines(selection.guests(), situation);
+        Paging paging = new Paging(lines.size(), ROWS, address.page());
+        return list("copy-list", "copyList", paging, paging.of(lines)
+                .map(line -> CopyRow.of(line, situation))
+                .map(row -> part(row.id(), "copyRow", "row", row)));
+    }
+
+    private Part events(int most) {
+        List<Occurrence> events = selection.events();
+        Paging paging = new Paging(events.size(), most, address.page());
+        return part("event-list", "eventList", "paging", paging,
+                "rows", paging.of(events).map(event -> EventRow.of(event, situation)).toList());
+    }
+
+    private Part outages() {
+        return part("outages", "outages", "outages", past.outages(address.scope()));
+    }
+
+    private Part alerts() {
+        return part("alerts", "alerts", "status", AlertStatus.of(situation), "buttons", buttons.forAlerts());
+    }
+
+    private Part guest() {
+        GuestState guest = situation.state().guests().get(address.name());
+        return guest == null
+                ? part("subject", "missing")
+                : part("subject", "guestFacts", "row", GuestRow.of(guest, situation), "facts", Fact.of(guest, situation),
+                        "claims", situation.claims(Set.of(Subject.guest(guest.name()))),
+                        "buttons", buttons.forGuest(guest.name())).withAgesInText();
+    }
+
+    private Part specification() {
+        GuestState guest = situation.state().guests().get(address.name());
+        return part("specification", "specification", "facts", guest == null ? List.of() : Fact.of(guest.spec()));
+    }
+
+    private Part node() {
+        return situation.overview().nodes().stream()
+                .filter(node -> node.name().equals(address.name()))
+                .findFirst()
+                .map(node -> part("subject", "nodeFacts", "row", NodeRow.of(node, situation), "facts", Fact.of(node),
+                        "claims", situation.claims(Set.of(Subject.node(node.name()))),
+                        "buttons", buttons.forNode(node.name())))
+                .orElseGet(() -> part("subject", "missing"));
+    }
+
+    private Part list(String id, String template, Paging paging, Stream<Part> rows) {
+        List<Part> all = rows.toList();
+        return new Part(id, render(id, template, "rows", all, "paging", paging), all);
+    }
+
+    private Part part(String id, String template, Object... namesAndValues) {
+        return new Part(id, render(id, template, namesAndValues));
+    }
+
+    /** Every template may also ask for id, address and situation. */
+    private String render(String id, String template, Object... namesAndValues) {
+        Map<String, Object> parameters = new HashMap<>(Map.of("id", id, "address", address, "situation", situation));
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            parameters.put((String) namesAndValues[i], namesAndValues[i + 1]);
+        }
+        return Templates.render("page/" + template + ".jte", parameters);
+    }
+}

@@ -1,0 +1,28 @@
+@import dev.holdfast.console.page.Address
+@import dev.holdfast.console.page.Frame
+@import dev.holdfast.console.page.Screen
+@param Frame frame
+@param Address address
+@param Screen screen
+@template.layout(frame = frame, content = @`
+@template.page.top(screen = screen, address = address)
+$unsafe{screen.html("needs")}
+<div class="columns">
+  <section id="guests" aria-labelledby="guests-h">
+    <div class="head"><h2 id="guests-h">Guests</h2>@template.page.search(address = address, path = "/guests")</div>
+    $unsafe{screen.html("guest-list")}
+  </section>
+  <div class="stack">
+    <section id="nodes" class="panel" aria-labelledby="nodes-h">
+      <h2 id="nodes-h">Nodes</h2>
+      $unsafe{screen.html("node-list")}
+    </section>
+    $unsafe{screen.html("alerts")}
+  </div>
+</div>
+@template.page.timeline(screen = screen)
+<div class="columns">
+  @template.page.events(screen = screen)
+  $unsafe{screen.html("outages")}
+</div>
+`)
