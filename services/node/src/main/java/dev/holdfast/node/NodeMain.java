@@ -8,6 +8,7 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.guard.process.ServiceManager;
+import dev.holdfast.node.alerts.VoterAlerts;
 import dev.holdfast.node.broker.BrokerFault;
 import dev.holdfast.node.broker.EmbeddedBroker;
 import dev.holdfast.node.broker.LeaderPlacement;
@@ -88,7 +89,11 @@ public final class NodeMain {
                 services.add(new QuorumJoin(config, folder));
             }
             if (!named.equals(Set.of(ServiceName.BROKER))) {
-                services.add(new NodeServices(config, folder, named));
+                NodeServices own = new NodeServices(config, folder, named);
+                services.add(own);
+                if (config.isVoter() && named.contains(ServiceName.HEARTBEAT)) {
+                    services.add(VoterAlerts.begin(config, folder, own::look));
+                }
             }
             if (config.isVoter() && named.contains(ServiceName.BROKER)) {
                 services.add(new RetentionService(config, folder));

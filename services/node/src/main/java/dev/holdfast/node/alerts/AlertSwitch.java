@@ -1,5 +1,6 @@
 package dev.holdfast.node.alerts;
 
+import dev.holdfast.core.alert.Attention;
 import java.time.Instant;
 
 /**
@@ -10,6 +11,12 @@ import java.time.Instant;
 record AlertSwitch(boolean on, Instant silencedUntil) {
 
     static final AlertSwitch OFF = new AlertSwitch(false, Instant.EPOCH);
+
+    static AlertSwitch of(Attention attention) {
+        return new AlertSwitch(
+                attention.alertsOn(),
+                attention.silence() == null ? Instant.EPOCH : attention.silence().endsAbout());
+    }
 
     boolean isSilenced(Instant now) {
         return now.isBefore(silencedUntil);

@@ -84,7 +84,7 @@ final class HttpSender {
             json.writeStringField("id", alert.id());
             json.writeStringField("cluster", alert.cluster());
             json.writeStringField("node", alert.node());
-            json.writeStringField("state", alert.state().name().toLowerCase(Locale.ROOT));
+            json.writeStringField("state", alert.kind().name().toLowerCase(Locale.ROOT));
             json.writeArrayFieldStart("subjects");
             for (String subject : alert.subjects()) {
                 json.writeString(subject);

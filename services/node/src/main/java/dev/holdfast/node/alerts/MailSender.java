@@ -46,7 +46,7 @@ final class MailSender {
         } catch (MessagingException failed) {
             String why = without(user, password, reason(mail, failed));
             return failed instanceof SendFailedException partly && isSentToSome(partly)
-                    ? new Outcome(Outcome.Reach.SOME, "e-mail sent, but not to all addresses: " + why)
+                    ? new Outcome(Outcome.Reach.SOME, Channel.EMAIL.label + Outcome.FAILED + " for some addresses: " + why)
                     : Outcome.failed(Channel.EMAIL, why);
         }
     }

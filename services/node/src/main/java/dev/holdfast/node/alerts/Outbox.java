@@ -1,5 +1,6 @@
 package dev.holdfast.node.alerts;
 
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.guest.DurationText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -36,6 +37,10 @@ final class Outbox implements AutoCloseable {
         this.file = file;
         this.sender = sender;
         this.limit = limit;
+    }
+
+    static Outbox of(NodeFolder node) {
+        return new Outbox(new ReceiversFile(node), new SenderProcess(node), LIMIT);
     }
 
     /** Sends to the receivers that the file names now. The result comes within the limit, and is never an exception. */

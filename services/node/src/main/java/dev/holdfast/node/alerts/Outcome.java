@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
  */
 record Outcome(Reach reach, String detail) {
 
+    /** Stands in the detail of each channel that did not reach all of its receivers. */
+    static final String FAILED = " failed";
+
     private static final int MOST_CHARACTERS = 600;
 
     /** How many of the receivers took it. */
@@ -31,7 +34,7 @@ record Outcome(Reach reach, String detail) {
     }
 
     static Outcome failed(Channel channel, String why) {
-        return new Outcome(Reach.NONE, channel.label + " failed: " + why);
+        return new Outcome(Reach.NONE, channel.label + FAILED + ": " + why);
     }
 
     /** Of one message on several channels. */

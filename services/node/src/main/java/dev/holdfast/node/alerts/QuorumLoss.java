@@ -1,5 +1,6 @@
 package dev.holdfast.node.alerts;
 
+import dev.holdfast.core.alert.AlertMessage.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -56,19 +57,19 @@ record QuorumLoss(Phase phase, Instant since, Duration lost, Duration well) {
     }
 
     /** The message to send now, if any. */
-    Optional<Alert.State> due(Duration limit, boolean silenced) {
+    Optional<Kind> due(Duration limit, boolean silenced) {
         if (silenced || !isOpen()) {
             return Optional.empty();
         }
         if (well.compareTo(limit.multipliedBy(PATIENCE)) >= 0) {
-            return Optional.of(Alert.State.OVER);
+            return Optional.of(Kind.OVER);
         }
-        return phase == Phase.DUE && well.isZero() ? Optional.of(Alert.State.TROUBLE) : Optional.empty();
+        return phase == Phase.DUE && well.isZero() ? Optional.of(Kind.TROUBLE) : Optional.empty();
     }
 
     /** A receiver took the message that was due. */
-    QuorumLoss sent(Alert.State message) {
-        return message == Alert.State.OVER ? NONE : new QuorumLoss(Phase.REPORTED, since, lost, well);
+    QuorumLoss sent(Kind message) {
+        return message == Kind.OVER ? NONE : new QuorumLoss(Phase.REPORTED, since, lost, well);
     }
 
     /** The node is stopped in order. */

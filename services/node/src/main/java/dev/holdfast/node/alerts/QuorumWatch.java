@@ -1,6 +1,8 @@
 package dev.holdfast.node.alerts;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.alert.AlertMessage.Kind;
+import dev.holdfast.core.alert.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,21 +22,6 @@ final class QuorumWatch {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
     private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(15);
-
-    /**
-     * What the node sees at one moment.
-     *
-     * @param decisions whether it has just read that the cluster decides
-     * @param alerts empty while it has not read the log to its end
-     */
-    record Look(boolean lease, boolean decisions, Optional<AlertSwitch> alerts) {
-
-        static final Look NOTHING = new Look(false, false, Optional.empty());
-
-        boolean hasQuorum() {
-            return lease && decisions;
-        }
-    }
 
     private final String cluster;
     private final String node;
@@ -67,7 +54,7 @@ final class QuorumWatch {
      * @return completes when what was due is sent, or has failed
      */
     synchronized CompletableFuture<?> see(Look look, Duration elapsed, Instant now) {
-        alerts = look.alerts().orElse(alerts);
+        alerts = look.alerts.orElse(alerts);
         if (!alerts.on()) {
             loss = QuorumLoss.NONE;
             keep();
@@ -79,7 +66,7 @@ final class QuorumWatch {
         keep();
         untilCall = untilCall.minus(elapsed);
         untilRetry = untilRetry.minus(elapsed);
-        Optional<Alert.State> due = loss.due(limit, silenced).filter(_ -> !untilRetry.isPositive());
+        Optional<Kind> due = loss.due(limit, silenced).filter(_ -> !untilRetry.isPositive());
         if (due.isPresent()) {
             Alert alert = message(due.get(), look, now);
             return outbox.send(alert).thenAccept(outcome -> sent(alert, outcome));
@@ -103,20 +90,22 @@ final class QuorumWatch {
         }
     }
 
-    private Alert message(Alert.State state, Look look, Instant now) {
+    private Alert message(Kind kind, Look look, Instant now) {
         Instant since = loss.since().truncatedTo(ChronoUnit.SECONDS);
-        boolean isOver = state == Alert.State.OVER;
+        boolean isOver = kind == Kind.OVER;
         String text = isOver
                 ? "Node %s has a quorum again since %s. It lost the quorum at %s."
                         .formatted(node, now.minus(loss.well()).truncatedTo(ChronoUnit.SECONDS), since)
                 : "Node %s has had no quorum since %s. %s\nCheck the power and the network of all nodes. Then run: holdfast doctor"
                         .formatted(node, since, cause(look));
         String id = "no-quorum-" + node + "-" + since.getEpochSecond() + (isOver ? "-over" : "");
-        return new Alert(id, cluster, node, state, List.of("quorum", node), text);
+        String headline = "Node " + node + (isOver ? " has a quorum again" : " has no quorum");
+        List<String> subjects = List.of(Alert.subject(Subject.CLUSTER), Alert.subject(Subject.node(node)));
+        return new Alert(id, cluster, node, kind, headline, subjects, text);
     }
 
     private static String cause(Look look) {
-        return look.lease()
+        return look.lease
                 ? "It holds its lease, but the cluster makes no decisions. No guest can fail over."
                 : "It holds no lease, so no guest runs on it. If the other nodes have no quorum either, all guests are down.";
     }
@@ -128,14 +117,14 @@ final class QuorumWatch {
             retry = retry.multipliedBy(2).compareTo(LONGEST_RETRY) < 0 ? retry.multipliedBy(2) : LONGEST_RETRY;
         } else {
             retry = FIRST_RETRY;
-            loss = loss.sent(alert.state());
+            loss = loss.sent(alert.kind());
             keep();
         }
     }
 
     private CompletableFuture<?> call(Instant now) {
         untilCall = CALL_EVERY;
-        Alert call = new Alert("alive-" + now.toEpochMilli(), cluster, node, Alert.State.TEST, List.of(), "");
+        Alert call = new Alert("alive-" + now.toEpochMilli(), cluster, node, Kind.TEST, "", List.of(), "");
         return outbox.callDeadManSwitch(call)
                 .thenAccept(result -> result.filter(outcome -> outcome.reach() == Outcome.Reach.NONE)
                         .ifPresent(outcome -> LOG.warn("{}", outcome.detail())));

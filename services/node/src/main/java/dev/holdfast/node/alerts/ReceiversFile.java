@@ -1,6 +1,10 @@
 package dev.holdfast.node.alerts;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.names.HostsFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -9,7 +13,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The file alerts.yaml in a node's folder. It holds secrets, so only the node's user may read it. */
@@ -17,6 +23,21 @@ public record ReceiversFile(NodeFolder node) {
 
     /** Its name in the folder. */
     public static final String NAME = "alerts.yaml";
+
+    /**
+     * By node, the files of the nodes that run from this folder. In a cluster of machines a node that never started here
+     * does not: its folder was copied to its machine.
+     */
+    public static Map<String, ReceiversFile> onThisMachine(ClusterConfig config, ClusterFolder folder) {
+        Map<String, ReceiversFile> files = new LinkedHashMap<>();
+        for (String name : config.nodes()) {
+            NodeFolder node = folder.node(name);
+            if (Files.exists(config.reach() instanceof Net ? node.nodeYaml() : node.run().resolve(HostsFile.NAME))) {
+                files.put(name, new ReceiversFile(node));
+            }
+        }
+        return files;
+    }
 
     public Path path() {
         return node.root().resolve(NAME);

@@ -3,6 +3,7 @@ package dev.holdfast.node.alerts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.alert.AlertMessage.Kind;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
@@ -56,7 +57,8 @@ public final class SenderMain {
         input.setProperty("id", alert.id());
         input.setProperty("cluster", alert.cluster());
         input.setProperty("node", alert.node());
-        input.setProperty("state", alert.state().name());
+        input.setProperty("kind", alert.kind().name());
+        input.setProperty("headline", alert.headline());
         input.setProperty("subjects", String.join(" ", alert.subjects()));
         input.setProperty("text", alert.text());
         return input;
@@ -68,7 +70,8 @@ public final class SenderMain {
                 input.getProperty("id"),
                 input.getProperty("cluster"),
                 input.getProperty("node"),
-                Alert.State.valueOf(input.getProperty("state")),
+                Kind.valueOf(input.getProperty("kind")),
+                input.getProperty("headline"),
                 subjects.isEmpty() ? List.of() : List.of(subjects.split(" ")),
                 input.getProperty("text"));
     }

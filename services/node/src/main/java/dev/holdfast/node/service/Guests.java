@@ -3,6 +3,7 @@ package dev.holdfast.node.service;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.guard.client.Answer;
@@ -19,6 +20,7 @@ import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.node.alerts.AlertOrders;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.RecoveryService;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -46,6 +48,7 @@ final class Guests implements Follower.Service {
     private final NodeBeans.Encoders encoders;
     private final MachineClock clock;
     private final DecisionWatch log;
+    private final AlertOrders alerts;
 
     Guests(
             AgentFacts facts,
@@ -55,7 +58,8 @@ final class Guests implements Follower.Service {
             RecordDecoder decoder,
             NodeBeans.Encoders encoders,
             MachineClock clock,
-            DecisionWatch log) {
+            DecisionWatch log,
+            AlertOrders alerts) {
         this.facts = facts;
         this.storage = storage;
         this.memories = memories;
@@ -64,6 +68,7 @@ final class Guests implements Follower.Service {
         this.encoders = encoders;
         this.clock = clock;
         this.log = log;
+        this.alerts = alerts;
     }
 
     @Override
@@ -87,7 +92,11 @@ final class Guests implements Follower.Service {
                 new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoders.byService().apply("recovery")), running,
                 WitnessClock.startingAt(present.clockOrigin(), clock)::now, CHECK_IN);
         service.begin(present.orders().get(TopicCatalogue.GUEST_COMMANDS.name()));
-        return new Running(service, reports);
+        // Alerts are sent by this service because no other may write that topic.
+        TopicWriter<AlertReport> alertReports =
+                new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoders.byService().apply("recovery"));
+        alerts.begin(incarnation, report -> alertReports.send(report.node(), report));
+        return new Running(service, alerts, reports);
     }
 
     /** None, unless another process of this service ended while the incarnation lasts. */
@@ -118,7 +127,8 @@ final class Guests implements Follower.Service {
                 && given.value().incarnation().equals(incarnation);
     }
 
-    private record Running(RecoveryService service, Producer<byte[], byte[]> reports) implements Follower.Work {
+    private record Running(RecoveryService service, AlertOrders alerts, Producer<byte[], byte[]> reports)
+            implements Follower.Work {
 
         @Override
         public void guestExited(Reply.GuestExited news) {
@@ -137,6 +147,7 @@ final class Guests implements Follower.Service {
 
         @Override
         public void close() {
+            alerts.end();
             service.close();
             reports.close(REPORTS_END_WITHIN);
         }

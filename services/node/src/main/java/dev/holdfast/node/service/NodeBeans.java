@@ -6,6 +6,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
@@ -32,6 +33,7 @@ import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.GuardWatch;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
+import dev.holdfast.node.alerts.AlertOrders;
 import dev.holdfast.node.disk.NodeDisks;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumSettings;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -247,8 +250,15 @@ final class NodeBeans {
 
     @Bean(preDestroy = "close")
     @Singleton
-    DecisionWatch decisionWatch(RecordDecoder decoder, Tally tally, IdsFirst ids) {
-        return new DecisionWatch(decoder, tally::decided, ids::follow, System::nanoTime);
+    AlertOrders alertOrders(NodeConfig config, NodeFolder folder) {
+        return new AlertOrders(config, folder);
+    }
+
+    @Bean(preDestroy = "close")
+    @Singleton
+    DecisionWatch decisionWatch(RecordDecoder decoder, Tally tally, AlertOrders alerts, IdsFirst ids) {
+        Consumer<Decision> counting = tally::decided;
+        return new DecisionWatch(decoder, counting.andThen(alerts::see), ids::follow, System::nanoTime);
     }
 
     @Bean(preDestroy = "close")

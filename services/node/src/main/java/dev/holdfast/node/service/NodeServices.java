@@ -9,6 +9,7 @@ import dev.holdfast.node.NodeService;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.node.alerts.Look;
 import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
@@ -17,6 +18,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Services of a node in one Micronaut context: all of them, or some, while the others run in processes of their own. What
@@ -35,6 +37,7 @@ public final class NodeServices implements NodeService {
     private final Routes routes;
     private ApplicationContext context;
     private Optional<RequestServer> requests = Optional.empty();
+    private volatile Supplier<Look> looks = () -> Look.NOTHING;
 
     /** Which services run in this process. */
     record Present(Set<ServiceName> names) {
@@ -93,6 +96,7 @@ public final class NodeServices implements NodeService {
         Followers followers = context.getBean(Followers.class);
         DecisionWatch watch = context.getBean(DecisionWatch.class);
         KafkaClients clients = context.getBean(KafkaClients.class);
+        agent.ifPresent(beating -> looks = () -> Look.at(watch, beating.leaseMargin()));
         if (beats && config.isVoter() && config.cluster().secure()) {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }
@@ -103,6 +107,11 @@ public final class NodeServices implements NodeService {
             followers.start();
             agent.ifPresent(Agent::start);
         });
+    }
+
+    /** What the heartbeat of this process sees of the quorum; also before the start. */
+    public Look look() {
+        return looks.get();
     }
 
     /** With heartbeat the guests end, in order: recovery is told so, and still works then. */

@@ -3,6 +3,7 @@ package dev.holdfast.node.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdfast.core.alert.AlertMessage.Kind;
 import dev.holdfast.node.alerts.Receivers.Endpoint;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HttpSenderTest {
 
     private static final Alert ALERT = new Alert(
-            "trouble-7", "clinic", "a", Alert.State.TROUBLE, List.of("db"), "\"db\" <!channel> 1 < 2 password=hunter2");
+            "trouble-7", "clinic", "a", Kind.TROUBLE, "db waits", List.of("guest/db"),
+            "\"db\" <!channel> 1 < 2 password=hunter2");
 
     private final HookServer server = new HookServer();
 
@@ -37,7 +39,7 @@ class HttpSenderTest {
         assertThat(new ObjectMapper().readValue(request.body(), Object.class))
                 .isEqualTo(Map.of(
                         "text", """
-                        [Holdfast clinic] Trouble: db
+                        [Holdfast clinic] db waits
                         "db" &lt;!channel> 1 < 2 password=(masked)
 
                         Console: https://console/
@@ -46,7 +48,7 @@ class HttpSenderTest {
                         "cluster", "clinic",
                         "node", "a",
                         "state", "trouble",
-                        "subjects", List.of("db")));
+                        "subjects", List.of("guest/db")));
     }
 
     @ParameterizedTest

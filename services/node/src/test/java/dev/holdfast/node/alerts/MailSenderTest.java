@@ -6,6 +6,7 @@ import com.icegreen.greenmail.util.DummySSLServerSocketFactory;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.alert.AlertMessage.Kind;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ class MailSenderTest {
 
     private static final String LOGIN = "user: holdfast, password: s3cret";
     private static final Alert ALERT =
-            new Alert("trouble-7", "clinic", "a", Alert.State.TROUBLE, List.of("b", "db"), "Der Gast l\u00e4uft nicht.");
+            new Alert("trouble-7", "clinic", "a", Kind.TROUBLE, "db waits", List.of(), "Der Gast l\u00e4uft nicht.");
 
     @TempDir
     private static Path folder;
@@ -74,7 +75,7 @@ class MailSenderTest {
         assertThat(outcome).isEqualTo(Outcome.sent(Channel.EMAIL));
         assertThat(server.getReceivedMessages()).hasSize(2);
         MimeMessage mail = server.getReceivedMessages()[0];
-        assertThat(mail.getSubject()).isEqualTo("[Holdfast clinic] Trouble: b, db");
+        assertThat(mail.getSubject()).isEqualTo("[Holdfast clinic] db waits");
         assertThat(mail.getHeader("From")).containsExactly("holdfast@example.org");
         assertThat(mail.getHeader("To")).containsExactly("night@example.org, it@example.org");
         assertThat(mail.getHeader("Auto-Submitted")).containsExactly("auto-generated");
@@ -89,7 +90,7 @@ class MailSenderTest {
         ReceiversFile file = receivers(false, "host: localhost, security: none");
 
         SenderMain.send(file, Channel.EMAIL, ALERT);
-        SenderMain.send(file, Channel.EMAIL, new Alert(ALERT.id(), "clinic", "c", ALERT.state(), List.of(), "again"));
+        SenderMain.send(file, Channel.EMAIL, new Alert(ALERT.id(), "clinic", "c", ALERT.kind(), "db waits", List.of(), "again"));
 
         assertThat(server.getReceivedMessages())
                 .hasSize(4)
@@ -100,14 +101,14 @@ class MailSenderTest {
     @Test
     void lineBreaksAddNoHeaderAndEndNoMessage() throws Exception {
         String breaks = "x\r\nBcc: other@example.org\r\n.\r\nQUIT";
-        Alert alert = new Alert(breaks, "clinic", "a", Alert.State.OVER, List.of(breaks), breaks);
+        Alert alert = new Alert(breaks, "clinic", "a", Kind.OVER, breaks, List.of(breaks), breaks);
 
         SenderMain.send(receivers(false, "host: localhost, security: none"), Channel.EMAIL, alert);
 
         assertThat(server.getReceivedMessages()).hasSize(2);
         MimeMessage mail = server.getReceivedMessages()[0];
         assertThat(mail.getHeader("Bcc")).isNull();
-        assertThat(mail.getSubject()).isEqualTo("[Holdfast clinic] Over: x--Bcc--other-example.org--.--QUIT");
+        assertThat(mail.getSubject()).isEqualTo("[Holdfast clinic] x  Bcc: other example.org  .  QUIT");
         assertThat(mail.getContent().toString()).contains("QUIT", "Sent by node a");
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.node.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.alert.AlertMessage.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -106,6 +107,6 @@ class OutboxTest {
     }
 
     private static Alert alert(String id) {
-        return new Alert(id, "clinic", "a", Alert.State.TROUBLE, List.of("db"), "db is down");
+        return new Alert(id, "clinic", "a", Kind.TROUBLE, "db waits", List.of("guest/db"), "db is down");
     }
 }

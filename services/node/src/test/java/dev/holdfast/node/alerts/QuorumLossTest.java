@@ -2,6 +2,7 @@ package dev.holdfast.node.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.alert.AlertMessage.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class QuorumLossTest {
             while (now.isBefore(end)) {
                 now = now.plus(STEP);
                 loss = condition.equals("well") ? loss.withQuorum(STEP) : loss.withoutQuorum(STEP, now, LIMIT, silenced);
-                Optional<Alert.State> due = loss.due(LIMIT, silenced);
+                Optional<Kind> due = loss.due(LIMIT, silenced);
                 if (due.isPresent() && !condition.equals("unreachable")) {
                     sent.add(due.get() + "@" + now.getEpochSecond());
                     loss = loss.sent(due.get());

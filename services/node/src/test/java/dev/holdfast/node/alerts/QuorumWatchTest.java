@@ -3,7 +3,6 @@ package dev.holdfast.node.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.node.alerts.QuorumWatch.Look;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +64,7 @@ class QuorumWatchTest {
 
     @Test
     void aLeaseWithoutDecisionsIsReported() {
-        minutes(2, new Look(true, false, WELL.alerts()));
+        minutes(2, new Look(true, false, WELL.alerts));
 
         assertThat(tried).singleElement().extracting(Alert::text).asString().contains("makes no decisions");
     }
