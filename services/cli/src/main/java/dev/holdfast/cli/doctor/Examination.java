@@ -9,6 +9,7 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.node.alerts.ReceiversFile;
 import dev.holdfast.node.links.LinksClient;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
@@ -87,6 +88,7 @@ final class Examination {
                     LOG_WITHIN.toNanos() - (System.nanoTime() - begun), TimeUnit.NANOSECONDS);
             checks.add(read.decisions(deciders(reached)));
             checks.addAll(read.checks());
+            checks.addAll(AlertChecks.of(read.state().attention(), ReceiversFile.onThisMachine(config, new ClusterFolder(data))));
         } catch (TimeoutException tooLong) {
             checks.add(noAnswer("no answer within " + LOG_WITHIN.toSeconds() + " s"));
         } catch (ExecutionException failed) {

@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.messaging.registry.RegistryAccess;
+import dev.holdfast.node.alerts.ReceiversFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -29,7 +30,7 @@ final class SecretSources {
 
     private SecretSources() {}
 
-    /** The passwords of the cluster's users, and the credentials in the files that the environment names. */
+    /** The passwords of the cluster's users, the secrets of alerts, and the credentials in the files that the environment names. */
     static List<String> ofMachine(ClusterFolder folder, Map<String, String> environment) {
         List<String> found = new ArrayList<>();
         try (DirectoryStream<Path> files =
@@ -38,6 +39,7 @@ final class SecretSources {
         } catch (IOException none) {
             // A cluster without access control has no such folder.
         }
+        LocalFiles.nodesIn(folder).forEach(node -> found.addAll(new ReceiversFile(folder.node(node)).secrets()));
         read(environment.get("HOLDFAST_PASSWORD_FILE")).ifPresent(found::add);
         read(environment.get(RegistryAccess.VARIABLE))
                 .map(SecretSources::ofRegistryFile)

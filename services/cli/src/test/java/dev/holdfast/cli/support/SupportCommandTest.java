@@ -92,6 +92,19 @@ class SupportCommandTest {
     }
 
     @Test
+    void theReceiversOfAlertsStayOutAndTheirSecretsAreMaskedInLogs() throws IOException {
+        write("a/alerts.yaml", "email: {host: h, from: a@b, to: a@b, user: u, password: LEAK-mail}\nwebhook: {urlFile: url}");
+        write("a/url", "https://chat.invalid/LEAK-hook\n");
+        write("a/logs/node.log", "tried LEAK-mail and https://chat.invalid/LEAK-hook\n");
+
+        support();
+
+        assertThat(Zips.read(zip))
+                .doesNotContainKeys("a/alerts.yaml", "a/url")
+                .containsEntry("a/logs/node.log", "tried (masked) and (masked)\n");
+    }
+
+    @Test
     void noSecretIsAnywhereInTheFileOrOnTheScreen() throws IOException {
         for (String file : List.of(
                 "security/authority.key",

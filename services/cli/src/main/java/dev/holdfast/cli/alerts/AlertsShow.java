@@ -1,0 +1,26 @@
+package dev.holdfast.cli.alerts;
+
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.PresentState;
+import picocli.CommandLine.Command;
+
+/** Prints what the log says about alerts. */
+@Command(
+        name = "show",
+        description = "Show whether alerts are on, the open troubles and the last message.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast alerts show")
+final class AlertsShow extends Verb {
+
+    @Override
+    public Integer call() {
+        try (ClusterAccess access = access()) {
+            PresentState present = AlertsVerb.present(access);
+            AlertsText alerts = new AlertsText(present.state().attention(), present.publishedAt());
+            screen().result(alerts.text(), alerts.fields());
+            return ExitCode.OK;
+        }
+    }
+}

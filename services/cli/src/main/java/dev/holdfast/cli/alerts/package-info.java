@@ -1,0 +1,2 @@
+/** The commands for alerts. */
+package dev.holdfast.cli.alerts;
