@@ -10,12 +10,17 @@ import dev.holdfast.audit.seek.SeekableJournal;
 import dev.holdfast.audit.why.IndexedWhy;
 import dev.holdfast.audit.why.Why;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.encoding.journal.CheckpointPlan;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -84,6 +89,39 @@ public final class History {
     /** The receipts of all outages, oldest first. */
     public List<Receipt> receipts() {
         return answer(indexed -> new IndexedReceipts(indexed.journal(), indexed.index()).all(), Receipts::of);
+    }
+
+    /** The newest receipts of the outages whose last decision is wanted, oldest first. */
+    public List<Receipt> receipts(Predicate<Decision> wanted, int most) {
+        return answer(
+                indexed -> new IndexedReceipts(indexed.journal(), indexed.index()).newest(wanted, most),
+                past -> Receipts.of(past).reversed().stream()
+                        .filter(receipt -> wanted.test(receipt.recovered().decision()))
+                        .limit(most)
+                        .toList()
+                        .reversed());
+    }
+
+    /** When the first of the wanted decisions was made. */
+    public Optional<Instant> timeOfFirst(Predicate<Decision> wanted) {
+        return timeOf(wanted, (first, second) -> first);
+    }
+
+    /** When the last of the wanted decisions was made. */
+    public Optional<Instant> timeOfLast(Predicate<Decision> wanted) {
+        return timeOf(wanted, (first, second) -> second);
+    }
+
+    private Optional<Instant> timeOf(Predicate<Decision> wanted, BinaryOperator<Decision> choice) {
+        return answer(
+                indexed -> indexed.index().kept().stream().filter(wanted).reduce(choice)
+                        .map(decision -> indexed.journal().locate(decision).input().recordedAt()),
+                past -> {
+                    Map<Decision, Instant> times = new LinkedHashMap<>();
+                    past.forEachRemaining(turn -> turn.decisions().stream().map(JournalDecision::decision)
+                            .filter(wanted).forEach(decision -> times.put(decision, turn.recordedAt())));
+                    return times.keySet().stream().reduce(choice).map(times::get);
+                });
     }
 
     /** The receipt that holds the decision of that number, or the newest of the guest of that name. */

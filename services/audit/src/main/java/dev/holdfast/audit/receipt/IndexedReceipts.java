@@ -23,6 +23,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +51,15 @@ public final class IndexedReceipts {
         return of(index.kept().stream()
                 .filter(each -> each.event() instanceof GuestRecovered)
                 .toList());
+    }
+
+    /** The newest of those whose last decision is wanted, oldest first. */
+    public List<Receipt> newest(Predicate<Decision> wanted, int most) {
+        return of(index.kept().reversed().stream()
+                .filter(each -> each.event() instanceof GuestRecovered && wanted.test(each))
+                .limit(most)
+                .toList()
+                .reversed());
     }
 
     /** As {@link Receipts#find}. */

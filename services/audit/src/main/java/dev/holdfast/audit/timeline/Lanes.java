@@ -11,13 +11,18 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lanes of nodes and guests between two moments. Time is the wall clock of whoever wrote the records that were decided
@@ -64,8 +69,34 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         return reading.done();
     }
 
-    /** What is known while reading. */
-    private static final class Reading {
+    /** Whether a decision is more than routine. */
+    public static boolean isNews(Event event) {
+        return !(event instanceof ClusterEvent.RecordRefused) && !(event instanceof NodeEvent.BeatRefused)
+                && !(event instanceof GuestEvent.ReplicateNow);
+    }
+
+    /** The lanes between two moments, without those that have nothing there. */
+    public Lanes between(Instant first, Instant last) {
+        Instant end = to.isBefore(last) ? to : last;
+        Instant begin = Reading.later(from, first).isAfter(end) ? end : Reading.later(from, first);
+        List<Lane> cut = lanes.stream()
+                .map(lane -> new Lane(lane.name(), lane.guest(), lane.spans().stream()
+                        .filter(span -> span.to().isAfter(begin) && !span.from().isAfter(end))
+                        .map(span -> new Span(
+                                Reading.later(span.from(), begin), span.to().isAfter(end) ? end : span.to(),
+                                span.kind(), span.says()))
+                        .toList()))
+                .filter(lane -> !lane.spans().isEmpty())
+                .toList();
+        return new Lanes(begin, end, cut, marks.stream()
+                .filter(mark -> !mark.at().isBefore(begin) && !mark.at().isAfter(end))
+                .toList());
+    }
+
+    /** What is known while reading. For one thread. */
+    public static final class Reading {
+
+        private static final String REMOVED = "removed";
 
         private final Instant from;
         private final Instant to;
@@ -74,16 +105,20 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         private final Map<String, List<Span>> guests = new TreeMap<>();
         private final Map<String, Span> open = new LinkedHashMap<>();
         private final List<Mark> marks = new ArrayList<>();
+        /** The guests as last drawn. Most turns change no guest and no node's lane. */
+        private final Map<String, GuestState> drawn = new HashMap<>();
+        private Set<String> live = Set.of();
         private Instant begun;
         private Instant now = Instant.EPOCH;
 
-        Reading(Instant from, Instant to, Predicate<String> wanted) {
+        public Reading(Instant from, Instant to, Predicate<String> wanted) {
             this.from = from;
             this.to = to;
             this.wanted = wanted;
         }
 
-        void take(Past.Turn turn) {
+        /** Goes on with the next turn of a past. */
+        public void take(Past.Turn turn) {
             now = turn.recordedAt().isAfter(now) ? turn.recordedAt() : now;
             if (now.isBefore(from)) {
                 begun = from;
@@ -107,19 +142,23 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             }
         }
 
-        private static boolean isNews(Event event) {
-            return !(event instanceof ClusterEvent.RecordRefused) && !(event instanceof NodeEvent.BeatRefused)
-                    && !(event instanceof GuestEvent.ReplicateNow);
-        }
-
         private void states(ClusterState state) {
             state.nodes().values().stream().filter(node -> wanted.test(node.name()))
                     .forEach(node -> span(nodes, "node/", node.name(), kind(node), says(node)));
-            state.guests().values().stream().filter(guest -> wanted.test(guest.name()))
-                    .forEach(guest -> span(guests, "guest/", guest.name(), kind(state, guest), says(state, guest)));
+            Set<String> liveNow = state.nodes().values().stream()
+                    .filter(NodeState::isLive).map(NodeState::name).collect(Collectors.toSet());
+            if (!liveNow.equals(live)) {
+                live = liveNow;
+                drawn.clear();
+            }
+            for (GuestState guest : state.guests().values()) {
+                if (drawn.put(guest.name(), guest) != guest && wanted.test(guest.name())) {
+                    span(guests, "guest/", guest.name(), kind(state, guest), says(state, guest));
+                }
+            }
             guests.keySet().stream()
                     .filter(name -> !state.guests().containsKey(name))
-                    .forEach(name -> span(guests, "guest/", name, Kind.OFF, "removed"));
+                    .forEach(name -> span(guests, "guest/", name, Kind.OFF, REMOVED));
         }
 
         private void span(Map<String, List<Span>> lanes, String prefix, String name, Kind kind, String says) {
@@ -141,6 +180,37 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
 
         private static Instant later(Instant one, Instant other) {
             return one.isAfter(other) ? one : other;
+        }
+
+        /** The lanes up to the last turn, with a state that began in that turn. Reading can go on. */
+        public Lanes soFar() {
+            List<Lane> lanes = new ArrayList<>();
+            nodes.forEach((name, spans) -> lanes.add(new Lane(name, false, with(spans, open.get("node/" + name)))));
+            guests.forEach((name, spans) -> lanes.add(new Lane(name, true, with(spans, open.get("guest/" + name)))));
+            return new Lanes(begun == null ? now : begun, now, lanes, List.copyOf(marks));
+        }
+
+        private List<Span> with(List<Span> closed, Span current) {
+            List<Span> spans = new ArrayList<>(closed);
+            spans.add(new Span(current.from(), now, current.kind(), current.says()));
+            return spans;
+        }
+
+        /** Drops what is older than {@code age}, and all but the newest {@code most} marks and spans of a lane. */
+        public void forget(Duration age, int most) {
+            Instant before = now.minus(age);
+            Stream.concat(nodes.values().stream(), guests.values().stream()).forEach(spans -> {
+                spans.removeIf(span -> span.to().isBefore(before));
+                spans.subList(0, Math.max(0, spans.size() - most)).clear();
+            });
+            marks.subList(0, Math.max(0, marks.size() - most)).clear();
+            for (String name : List.copyOf(guests.keySet())) {
+                if (guests.get(name).isEmpty() && open.get("guest/" + name).says().equals(REMOVED)) {
+                    guests.remove(name);
+                    open.remove("guest/" + name);
+                    drawn.remove(name);
+                }
+            }
         }
 
         Lanes done() {

@@ -1,5 +1,7 @@
 package dev.holdfast.console.history;
 
+import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.view.receipt.ReceiptWords;
 import java.time.Instant;
 import java.util.List;
 
@@ -15,11 +17,31 @@ public record OutageList(String guest, List<Row> rows, String note) {
         rows = List.copyOf(rows);
     }
 
+    /** Whether asking again in a moment will give more. */
+    public boolean isReading() {
+        return note.startsWith(Aside.READING);
+    }
+
     /**
      * One outage, in the words of its receipt.
      *
      * @param number of the receipt
      * @param way such as {@code failover from a to b}
      */
-    public record Row(long number, String guest, Instant ended, String length, String loss, String way) {}
+    public record Row(long number, String guest, Instant begun, Instant ended, String length, String loss, String way) {
+
+        static Row of(Receipt receipt) {
+            Instant ended = receipt.recovered().at();
+            Receipt.Loss loss = receipt.loss();
+            String lost = loss.window() == null ? "loss not known" : "lost at most " + ReceiptWords.loss(receipt);
+            return new Row(
+                    receipt.number(),
+                    receipt.guest(),
+                    ended.minus(receipt.silent() == null ? receipt.outage() : receipt.silent()),
+                    ended,
+                    receipt.silent() == null ? "length not known" : ReceiptWords.outage(receipt),
+                    loss.isNothing() ? "nothing lost" : lost,
+                    ReceiptWords.way(receipt) + (receipt.isDrill() ? ", a drill" : ""));
+        }
+    }
 }

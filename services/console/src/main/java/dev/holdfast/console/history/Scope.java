@@ -46,6 +46,11 @@ public record Scope(String path, String name, Range range, Instant at) {
         return path.equals("/guest") ? name : null;
     }
 
+    /** The node whose page it is; null on other pages. */
+    public String node() {
+        return path.equals("/node") ? name : null;
+    }
+
     /** The same page at another moment; null for now. */
     public String linkAt(Instant moment) {
         return Link.to(path, "name", name, "range", range.parameter(), "at", moment);

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A timeline as it is drawn. Its texts are masked.
  *
- * @param from null while there is nothing to draw, and so is {@code to}
+ * @param from null if no span of time is known, and so is {@code to}
  * @param leftOut says which lanes are not drawn; empty if all are
  * @param note says why there is nothing to draw, or how old it is; empty if it is current
  * @param newest when the newest decision was made; null if that is not known
@@ -17,6 +17,11 @@ public record Timeline(
 
     public Timeline {
         lanes = List.copyOf(lanes);
+    }
+
+    /** Whether asking again in a moment will give more. */
+    public boolean isReading() {
+        return note.startsWith(Aside.READING);
     }
 
     /** Nothing to draw, for that reason. */

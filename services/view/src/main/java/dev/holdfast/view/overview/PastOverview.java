@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * What status would have shown at a moment of the past, folded from the journal.
@@ -29,6 +30,11 @@ public record PastOverview(Overview overview, long entry, Instant at) {
      * @throws Failure if the journal begins after it
      */
     public static PastOverview at(Past past, Instant moment) {
+        return at(past, moment, turn -> {});
+    }
+
+    /** The same, and hands on each turn that is folded. */
+    public static PastOverview at(Past past, Instant moment, Consumer<Past.Turn> each) {
         Map<String, LastBeats.Beat> beats = new HashMap<>();
         Receipts receipts = new Receipts();
         Past.Turn last = null;
@@ -38,6 +44,7 @@ public record PastOverview(Overview overview, long entry, Instant at) {
                 beats.put(beat.node(), new LastBeats.Beat(beat, last.input().at().offset()));
             }
             receipts.take(last);
+            each.accept(last);
         }
         if (last == null) {
             throw Failure.badInput("--at " + moment + ": " + (past.hasNext()

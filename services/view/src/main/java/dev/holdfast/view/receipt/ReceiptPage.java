@@ -3,6 +3,7 @@ package dev.holdfast.view.receipt;
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,12 +78,17 @@ public final class ReceiptPage {
         return new ReceiptPage(receipt, cluster, zone).written();
     }
 
+    /** The exact text of the page's only style element. */
+    public static String style() {
+        return "\n" + STYLE;
+    }
+
     private String written() {
         Instant at = receipt.recovered().at();
         add("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                 + "<meta name=\"viewport\" content=\"width=device-width\">\n<title>Outage of %s, receipt %s</title>\n"
-                + "<style>\n", receipt.guest(), receipt.number());
-        page.append(STYLE);
+                + "<style>", receipt.guest(), receipt.number());
+        page.append(style());
         add("</style>\n</head>\n<body>\n<p class=\"over\"><span>Outage receipt no. %s</span><span>Cluster %s</span></p>\n",
                 receipt.number(), cluster);
         add("<h1>%s was away%s</h1>\n", receipt.guest(),
@@ -90,7 +96,7 @@ public final class ReceiptPage {
         add("<p>%s, %s. Time zone: %s.</p>\n",
                 capital(ReceiptWords.way(receipt)), words.day(at), words.zone(at));
         if (receipt.asked() != null) {
-            add("<p class=\"%s\">%s</p>\n", receipt.isDrill() ? "drill" : "asked", words.asked(receipt));
+            add("<p class=\"%s\">%s</p>\n", receipt.isDrill() ? "drill" : "asked", Passwords.masked(words.asked(receipt)));
         }
         figures();
         phases();
@@ -184,7 +190,7 @@ public final class ReceiptPage {
 
     private void proof() {
         add("<h2>Why it could not run twice</h2>\n<p id=\"rule\">Rule <b>%s</b>: %s.</p>\n<p>%s</p>\n",
-                receipt.proof().rule(), ReceiptWords.rule(receipt), receipt.proof().says());
+                receipt.proof().rule(), ReceiptWords.rule(receipt), Passwords.masked(receipt.proof().says()));
         if (!receipt.proof().evidence().isEmpty()) {
             add("<table id=\"evidence\">\n<thead><tr><th>witness</th><th class=\"n\">from heartbeat at offset</th>"
                     + "<th class=\"n\">to heartbeat at offset</th><th class=\"n\">confirmed silence</th>"
@@ -209,7 +215,7 @@ public final class ReceiptPage {
             add("<tr><td class=\"n\">%s</td><td class=\"n\">%s</td><td class=\"n\">%s</td><td>%s <span>(%s)</span>"
                             + "<code class=\"hash\">%s</code></td></tr>\n",
                     line.decision().sequence(), line.entry(), ReceiptWords.after(line.after()),
-                    line.decision().event().summary(), line.decision().cause().rule(), line.hash());
+                    Passwords.masked(line.decision().event().summary()), line.decision().cause().rule(), line.hash());
         }
         add("</table>\n");
     }

@@ -60,7 +60,7 @@ public final class ReceiptWords {
     }
 
     /** {@code failover from a to b}. */
-    static String way(Receipt receipt) {
+    public static String way(Receipt receipt) {
         String from = receipt.from() == null ? null : receipt.from().node();
         return kind(receipt.kind()) + (receipt.to().node().equals(from)
                 ? " on " + from

@@ -1,0 +1,28 @@
+package dev.holdfast.console.history;
+
+import dev.holdfast.audit.timeline.Lanes;
+import dev.holdfast.console.live.Reading;
+import dev.holdfast.view.read.Occurrence;
+import java.util.Optional;
+
+/** Tells the decisions that people look for from routine ones, such as an order to replicate. */
+final class News {
+
+    private News() {}
+
+    static boolean is(Occurrence event) {
+        return !(event instanceof Occurrence.Decided decided) || Lanes.isNews(decided.decision().event());
+    }
+
+    static Optional<Occurrence.Decided> newest(Reading reading) {
+        return reading.events().stream()
+                .filter(event -> event instanceof Occurrence.Decided && is(event))
+                .map(Occurrence.Decided.class::cast)
+                .findFirst();
+    }
+
+    /** 0 if the reading holds none. */
+    static long newestNumber(Reading reading) {
+        return newest(reading).map(decided -> decided.decision().sequence()).orElse(0L);
+    }
+}

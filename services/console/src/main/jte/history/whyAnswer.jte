@@ -1,0 +1,41 @@
+@import dev.holdfast.console.http.Link
+@import dev.holdfast.core.guest.Passwords
+@import dev.holdfast.view.journal.WhyAnswer
+@param WhyAnswer answer
+@param boolean isPart
+!{var explanation = answer.explanation();}
+@for(String sentence : answer.opening())
+<p>${Passwords.masked(sentence)}</p>
+@endfor
+@if(answer.hidesNode())
+<p>This is about the guest. <a href="${Link.to("/why", "node", explanation.subject())}">A node has the same name.</a></p>
+@endif
+@if(explanation.decision() != null)
+<p><b>${Passwords.masked(explanation.decision().decision().event().summary())}</b></p>
+<dl class="why-facts">
+@for(var fact : answer.facts())
+<dt>${fact.name()}</dt><dd>${Passwords.masked(fact.text())}</dd>
+@endfor
+</dl>
+@endif
+@if(!explanation.refused().isEmpty())
+<p><b>Nodes that could not take it:</b></p>
+<dl class="why-facts">
+@for(var refusal : explanation.refused())
+<dt>${refusal.node()}</dt><dd>${Passwords.masked(refusal.reason())} (${refusal.rule().name()})</dd>
+@endfor
+</dl>
+@endif
+@if(explanation.chain().size() > 1)
+<p><b>Decisions before and after:</b></p>
+<ol class="why-chain">
+@for(var told : explanation.chain())
+<li><span class="dim">${WhyAnswer.time(told)}
+<a href="${Link.to("/why", "decision", told.decision().sequence())}"><span class="vh">decision </span>${told.decision().sequence()}</a>
+${told.decision().cause().rule().name()}</span> ${Passwords.masked(told.decision().event().summary())}</li>
+@endfor
+</ol>
+@endif
+@if(isPart && explanation.decision() != null)
+<p><a href="${Link.to("/why", "decision", explanation.decision().decision().sequence())}">Open as a page</a></p>
+@endif
