@@ -14,7 +14,7 @@
 </h2>
 <p class="ranges">
 @for(Range range : Range.values())
-<a id="range-${range.name()}" href="${scope.linkTo(range)}#timeline" aria-current="${String.valueOf(range == scope.range())}">${range.label()}</a>
+<a id="range-${range.name()}" href="${scope.linkTo(range)}#timeline" aria-current="${range == scope.range() ? "true" : null}">${range.label()}</a>
 @endfor
 </p>
 </div>

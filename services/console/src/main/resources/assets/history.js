@@ -4,8 +4,6 @@
   // Each press of an arrow key is a change, so the slider waits for the last one.
   const PAUSE_MS = 600;
   let pending;
-  let held = false;
-  let moved = false;
 
   const isSlider = element => element.id === 'moment';
   const isNow = slider => slider.dataset.endsNow === 'true' && slider.value === slider.max;
@@ -25,17 +23,13 @@
       query.set('at', iso(slider.valueAsNumber));
     }
     url.search = query;
-    if (url.search === location.search) {
-      moved = false;
-      return;
-    }
+    if (url.search === location.search) return;
     showProgress(slider.form, true);
     location.assign(url);
   }
 
   document.addEventListener('input', ({ target }) => {
     if (!isSlider(target)) return;
-    moved = true;
     clearTimeout(pending);
     const local = iso(target.valueAsNumber + Number(target.dataset.offset));
     const text = isNow(target) ? 'now' : local.replace('T', ' ').replace('Z', '');
@@ -54,17 +48,8 @@
     if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) showProgress(link.closest('form'), true);
   });
 
-  // A live update must not take the slider from under a hand.
-  document.addEventListener('pointerdown', ({ target }) => { held = isSlider(target); });
-  document.addEventListener('pointerup', () => { held = false; });
-  document.addEventListener('pointercancel', () => { held = false; });
-  document.addEventListener('htmx:oobBeforeSwap', ({ detail }) => {
-    if ((held || moved) && detail.target.querySelector('#moment')) detail.shouldSwap = false;
-  });
-
   // The browser's back button may show the page as it was left.
   addEventListener('pageshow', () => {
-    moved = false;
     document.querySelectorAll('.travel').forEach(form => showProgress(form, false));
   });
 })();

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +92,21 @@ class HistoryTest {
                 .contains(Receipt.Kind.FAILOVER, Receipt.Kind.MOVE);
         assertThat(all).anyMatch(receipt -> receipt.kept() != null).anyMatch(receipt -> receipt.livedOn() != null);
         assertSameReceipts(log, decisions, 1);
+    }
+
+    @Test
+    void theNewestReceiptsAndTheTimesOfDecisionsAreTheSame() {
+        History indexed = log.indexedBy(decisions);
+        History folded = History.of(log::whole);
+        List<Receipt> ofDb = Receipts.of(log.whole()).stream().filter(receipt -> receipt.guest().equals("db")).toList();
+        Predicate<Decision> aboutDb = decision -> decision.event().entity().equals("db");
+
+        assertThat(indexed.receipts(aboutDb, 2))
+                .isEqualTo(ofDb.subList(ofDb.size() - 2, ofDb.size()))
+                .isEqualTo(folded.receipts(aboutDb, 2));
+        assertThat(indexed.timeOfFirst(aboutDb)).isEqualTo(folded.timeOfFirst(aboutDb));
+        assertThat(indexed.timeOfLast(aboutDb)).isEqualTo(folded.timeOfLast(aboutDb));
+        assertThat(indexed.timeOfFirst(aboutDb).orElseThrow()).isBefore(indexed.timeOfLast(aboutDb).orElseThrow());
     }
 
     @Test

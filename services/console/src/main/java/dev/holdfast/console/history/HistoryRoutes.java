@@ -123,7 +123,7 @@ final class HistoryRoutes {
 
     private Response page(String template, String title, Request request, Map<String, Object> parameters) {
         Map<String, Object> all = new HashMap<>(parameters);
-        all.put("frame", new Frame(cluster, title, request.visitor()));
+        all.put("frame", new Frame(cluster, title, request.visitor(), null, request.path(), null));
         return html(template, all);
     }
 

@@ -44,14 +44,17 @@ public final class JournalPast implements Past, AutoCloseable {
     private final String cluster;
     private final Supplier<JournalSource> sources;
     private final Readings readings;
-    private final FoldQueue queue = new FoldQueue();
+    private final FoldQueue queue;
     private final Follower hour;
     private final Follower day;
     private final Newest<List<Object>, Moment> moments = new Newest<>(KEPT_MOMENTS);
     private final Newest<String, Aside<List<Row>>> olderOutages = new Newest<>(KEPT_LISTS);
     private final Newest<Long, Aside<Lanes>> outageLanes = new Newest<>(KEPT_OUTAGE_LANES);
 
-    JournalPast(String cluster, Supplier<JournalSource> sources, Supplier<GrowingJournal> journals, Readings readings) {
+    JournalPast(
+            String cluster, Supplier<JournalSource> sources, Supplier<GrowingJournal> journals, Readings readings,
+            FoldQueue queue) {
+        this.queue = queue;
         this.cluster = cluster;
         this.sources = sources;
         this.readings = readings;
@@ -65,7 +68,8 @@ public final class JournalPast implements Past, AutoCloseable {
                 config.name(),
                 () -> JournalSource.of(access.get(), config.name()),
                 () -> GrowingJournal.of(access.get()),
-                readings);
+                readings,
+                new FoldQueue());
     }
 
     /** {@code /why}, {@code /outages}, {@code /receipt} and {@code /timeline}. */

@@ -1,0 +1,158 @@
+package dev.holdfast.console.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.console.http.Request;
+import dev.holdfast.console.http.Response;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.OperatorCommand.Switchover;
+import dev.holdfast.simulator.scenario.Action;
+import dev.holdfast.simulator.scenario.Guests;
+import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.journal.WhyAnswer;
+import dev.holdfast.view.receipt.ReceiptFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HistoryRoutesTest {
+
+    private static final String SECRET = "marked-secret";
+
+    @TempDir
+    static Path folder;
+
+    private static RecordedCluster cluster;
+    private static Receipt failover;
+    private static long answer;
+
+    @BeforeAll
+    static void aGuestWithSecretsFailsOverAndIsMoved() {
+        GuestSpec plain = Guests.named("db");
+        cluster = new RecordedCluster(folder, new GuestSpec(
+                plain.name(), List.of("run", SECRET), Map.of("ANYTHING", SECRET), plain.volume(), null, plain.port(),
+                plain.probe(), plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(),
+                plain.stopGrace()));
+        String first = cluster.run.runner("db").orElseThrow();
+        cluster.then(new Action.PowerOff(first));
+        cluster.reason = "<img src=x> password=" + SECRET;
+        cluster.then(new Action.Ask(new Switchover("db", null)));
+        try (JournalSource source = cluster.source()) {
+            List<Receipt> receipts = source.history(note -> {}).receipts();
+            failover = receipts.getFirst();
+            answer = receipts.getLast().asked().answer().decision().sequence();
+        }
+    }
+
+    @AfterAll
+    static void close() {
+        cluster.close();
+    }
+
+    @Test
+    void whySaysEachLineOfTheCommand() {
+        long fencing = failover.phases().stream()
+                .filter(phase -> phase.step() == Receipt.Step.FENCED)
+                .findFirst().orElseThrow().line().decision().sequence();
+        List<String> printed;
+        try (JournalSource source = cluster.source()) {
+            printed = source.history(note -> {})
+                    .why(Instant.MAX, why -> WhyAnswer.of(why, String.valueOf(fencing), false))
+                    .lines();
+        }
+        List<String> lines = printed.stream().map(HistoryRoutesTest::text).toList();
+
+        assertThat(lines).anyMatch(line -> line.startsWith("evidence")).anyMatch(line -> line.startsWith("proven"));
+        assertThat(text(body("/why", "decision=" + fencing, "part=1"))).contains(lines);
+        assertThat(text(body("/why", "decision=" + fencing))).contains(lines);
+        assertThat(body("/why", "decision=" + fencing, "part=1")).doesNotContain("<html");
+    }
+
+    @Test
+    void aReceiptIsTheFileOfTheCommandAndMayUseOnlyItsOwnStyle() throws Exception {
+        Path file = folder.resolve("receipt.html");
+        ReceiptFiles.page(file, failover, RecordedCluster.NAME);
+        String page = Files.readString(file);
+        String style = page.substring(page.indexOf("<style>") + "<style>".length(), page.indexOf("</style>"));
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(style.getBytes(UTF_8));
+
+        Response.Content receipt = get("/receipt", "event=" + failover.number(), "download=1");
+
+        assertThat(receipt.body()).isEqualTo(Files.readAllBytes(file));
+        assertThat(receipt.headers().get("Content-Security-Policy"))
+                .contains("default-src 'none'", "style-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
+                .doesNotContain("script-src");
+        assertThat(receipt.headers().get("Content-Disposition")).startsWith("attachment");
+    }
+
+    @Test
+    void markupIsTextAndNoSecretIsShown() {
+        assertThat(List.of(body("/why", "decision=" + answer), body("/receipt", "guest=db")))
+                .allMatch(page -> page.contains("&lt;img src=x&gt; password=(masked)"))
+                .noneMatch(page -> page.contains("<img"));
+        cluster.settled(new Scope("/", null, Range.HOUR, null));
+        Map<String, String> answers = new HashMap<>(Map.of(
+                "guest", body("/why", "guest=db"), "receipt", body("/receipt", "guest=db"),
+                "outages", body("/outages"), "timeline", body("/timeline")));
+        cluster.turns().stream()
+                .flatMap(turn -> turn.decisions().stream())
+                .filter(each -> each.decision().sequence() == answer || each.decision().toString().contains(SECRET))
+                .forEach(each -> answers.put(
+                        each.decision().event().summary(), body("/why", "decision=" + each.decision().sequence())));
+
+        assertThat(answers.keySet()).anyMatch(summary -> summary.contains("declared"));
+        assertThat(answers.values()).noneMatch(page -> page.contains(SECRET) || page.contains(" style="));
+    }
+
+    @Test
+    void outagesLinkToTheirReceiptsAndCanBePagedAndFiltered() {
+        String link = "/receipt?event=" + failover.number();
+
+        assertThat(body("/outages")).contains(link, "failover from", "lost at most");
+        assertThat(body("/outages", "before=" + failover.number())).doesNotContain(link).contains("no finished outage");
+        assertThat(body("/outages", "guest=other")).doesNotContain(link);
+    }
+
+    @Test
+    void badValuesGetPlainMessages() {
+        assertThatThrownBy(() -> get("/why")).hasMessageStartingWith("Name a decision");
+        assertThatThrownBy(() -> get("/why", "decision=x")).hasMessage("decision=x is not the number of a decision.");
+        assertThatThrownBy(() -> get("/receipt", "event=1")).hasMessageStartingWith("No finished outage");
+        assertThatThrownBy(() -> get("/timeline", "at=noon")).hasMessageStartingWith("at=noon is not a time");
+        assertThatThrownBy(() -> get("/timeline", "range=1y")).hasMessageContaining("Use outage, 1h or 1d");
+        assertThat(body("/why", "decision=99999", "part=1")).contains("does not hold decision 99999");
+    }
+
+    /** What a reader sees, with single spaces. */
+    private static String text(String html) {
+        return html.replace("<span class=\"vh\">decision </span>", "").replaceAll("<[^>]+>", " ")
+                .replace("&#39;", "'").replaceAll("\\s+", " ").strip();
+    }
+
+    private static String body(String path, String... parameters) {
+        return new String(get(path, parameters).body(), UTF_8);
+    }
+
+    private static Response.Content get(String path, String... parameters) {
+        Map<String, String> query = Arrays.stream(parameters)
+                .collect(Collectors.toMap(each -> each.split("=")[0], each -> each.split("=")[1]));
+        return (Response.Content) cluster.past.routes().stream()
+                .filter(route -> route.path().equals(path))
+                .findFirst().orElseThrow()
+                .answer().apply(new Request(path, query, null));
+    }
+}
