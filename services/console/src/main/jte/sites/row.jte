@@ -47,5 +47,5 @@
       <span class="age" data-age="${row.age().toMillis()}">${Span.of(row.age())}</span>
     @endif
   </td>
-  <td data-field="time" data-label="Local time"><span class="was">was </span>${row.localTime()}</td>
+  <td data-field="time" data-label="Local time"><span class="now">${row.localTime()}</span></td>
 </tr>

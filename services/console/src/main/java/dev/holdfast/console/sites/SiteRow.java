@@ -22,6 +22,6 @@ public record SiteRow(
 
     SiteRow broken(String problem) {
         return new SiteRow(
-                number, label, console, name, clusterId, SiteState.BROKEN, "Not shown.", problem, null, null, localTime);
+                number, label, console, name, clusterId, SiteState.BROKEN, "Not shown.", problem, null, null, "-");
     }
 }

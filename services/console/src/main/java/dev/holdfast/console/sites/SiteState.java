@@ -6,10 +6,10 @@ public enum SiteState {
     FAILING("failing", "bad", "bad"),
     /** What is known is old, or nothing is known. */
     NOT_REACHED("not-reached", "old", "bad"),
-    /** Its entry in sites.yaml is wrong. */
-    BROKEN("broken", "warn", "warn"),
     /** The next fault would cost more than it should. */
     WARNING("warning", "warn", "warn"),
+    /** Its entry in sites.yaml is wrong. */
+    BROKEN("broken", "warn", "warn"),
     /** It is being read for the first time. */
     STARTING("starting", "old", "unknown"),
     WELL("well", "ok", "ok");

@@ -61,7 +61,7 @@ class SiteWatchTest {
         assertThat(row().age()).isEqualTo(time);
         assertThat(table())
                 .contains("Not reached since 02:14.", "The process has ended.", "Old, last known: " + WELL, "were ")
-                .doesNotContain("i ok", "class=\"now\"");
+                .doesNotContain("i ok", ">answer<");
     }
 
     @Test
@@ -81,10 +81,10 @@ class SiteWatchTest {
         say(watch("South"), summary("s", SiteState.FAILING, "NOT WELL: Guest db is down.", 0));
         say(watch("Copy"), summary("w", SiteState.WELL, WELL, 0));
 
-        assertThat(all().rows()).extracting(SiteRow::label).containsExactly("South", "North", "Copy", "East", "West");
+        assertThat(all().rows()).extracting(SiteRow::label).containsExactly("South", "North", "East", "Copy", "West");
         assertThat(all().sentence())
                 .isEqualTo("South and East need you. North is not reached. Copy is not set up correctly.");
-        assertThat(all().rows().get(2).reason()).contains("same cluster as West");
+        assertThat(all().rows().get(3).reason()).contains("same cluster as West");
     }
 
     @Test
