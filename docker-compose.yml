@@ -6,6 +6,7 @@
 #   docker-compose up -d                  builds the image, makes the cluster, starts it
 #   docker-compose run --rm --no-deps cli status   any command of ./holdfast; without --no-deps a machine that was
 #                                         killed is started first
+#   https://localhost:8443                the web console; docs/compose.md says how to log in
 #   docker kill holdfast-a                pull the plug of a machine: all of its containers die with this one
 #   docker-compose up -d                  and switch it on again
 #   docker-compose restart a-quorum       restart one service; guests notice nothing of broker, quorum or replication
@@ -208,6 +209,19 @@ services:
     volumes: ["cluster:/data"]
     networks: [machines]
 
+  # The web console. It reads as the auditor, and sends changes with the password of whoever is logged in.
+  console:
+    <<: *service
+    container_name: holdfast-console
+    command: [console, --listen, "0.0.0.0:8443", --name, localhost, --self-signed, --state, /console]
+    environment: {HOLDFAST_JAVA_OPTS: "-XX:+ExitOnOutOfMemoryError"}
+    depends_on:
+      init: {condition: service_completed_successfully}
+    volumes: ["cluster:/data:ro", "console:/console"]
+    tmpfs: ["/tmp:exec,mode=1777"]
+    ports: ["127.0.0.1:8443:8443"]
+    networks: [machines]
+
   # Keeps what it was given in its volume: with other ids after a loss it would be of no use to whoever reads the log.
   registry:
     container_name: holdfast-registry
@@ -280,6 +294,7 @@ x-tmp: &tmp {driver_opts: {type: tmpfs, device: tmpfs, o: "mode=1777"}}
 
 volumes:
   cluster:
+  console:
   a:
   b:
   c:

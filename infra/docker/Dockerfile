@@ -11,7 +11,7 @@ COPY infra/docker/holdfast infra/docker/healthy /usr/local/bin/
 COPY infra/docker/loaded-classes /opt/holdfast/
 RUN /opt/holdfast/loaded-classes
 # Empty volumes that are mounted here belong to whom docker-compose.yml runs everything as: nothing in it has to be root.
-RUN mkdir -p /data/a /data/b /data/c && chown -R 10001:10001 /data
+RUN mkdir -p /data/a /data/b /data/c /console && chown -R 10001:10001 /data /console
 # So that the examples are where the documentation says.
 WORKDIR /opt/holdfast
 ENV HOLDFAST_DATA=/data HOLDFAST_NODE_JAVA_OPTS="-Xlog:cds*=off -XX:SharedArchiveFile=/opt/holdfast/classes/node.jsa"

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import picocli.CommandLine.ParseResult;
 
 /** docker-compose.yml without Docker: that its parts fit each other, the image and the command line. */
 class ComposeFileTest {
@@ -132,6 +133,21 @@ class ComposeFileTest {
             assertThat(service(name).get("profiles")).isEqualTo(List.of("full"));
             assertThat(strings(service(name).get("ports"))).allSatisfy(port -> assertThat(port).startsWith("127.0.0.1:"));
         }
+    }
+
+    @Test
+    void theConsoleIsPublishedOnLoopbackWithTlsAndWritesOnlyToItsOwnVolume() {
+        Map<?, ?> console = service("console");
+        ParseResult parsed = Holdfast.commandLine()
+                .parseArgs(strings(console.get("command")).toArray(String[]::new))
+                .subcommand();
+
+        assertThat(parsed.hasMatchedOption("--self-signed")).isTrue();
+        assertThat(parsed.matchedOptionValue("--listen", "")).isEqualTo("0.0.0.0:8443");
+        assertThat(strings(console.get("ports"))).containsExactly("127.0.0.1:8443:8443");
+        Path state = parsed.matchedOptionValue("--state", Path.of(""));
+        assertThat(strings(console.get("volumes"))).containsExactly("cluster:/data:ro", "console:" + state);
+        assertThat(TOP.resolve("infra/docker/Dockerfile")).content().containsPattern("chown -R .* " + state);
     }
 
     private String initScript() {
