@@ -4,5 +4,6 @@
     <target>System.err</target>
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n</pattern></encoder>
   </appender>
+  <logger name="dev.holdfast.console" level="INFO"/>
   <root level="${HOLDFAST_LOG:-OFF}"><appender-ref ref="STDERR"/></root>
 </configuration>
