@@ -148,8 +148,8 @@ public final class Console implements AutoCloseable {
 
     private void serve(String name, Accounts accounts, List<Route> routes) {
         InstantSource clock = InstantSource.system();
-        String file = "sessions-" + way.name().toLowerCase(Locale.ROOT) + "-" + server.port();
-        Sessions sessions = new Sessions(accounts, clock, options.state(), file);
+        String label = way.name().toLowerCase(Locale.ROOT) + "-" + server.port();
+        Sessions sessions = new Sessions(accounts, clock, options.state(), label);
         server.serve(name, routes, new LoginGate(name, way, sessions, new Attempts(clock, Thread::sleep), routes));
         closing.push(Thread.ofVirtual().name("sessions").start(() -> keepProving(sessions))::interrupt);
     }

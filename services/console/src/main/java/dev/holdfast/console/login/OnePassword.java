@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Where there are no accounts: one password for everybody. Its file is made at the first start and read at each check. */
+/** One password for everybody, where there are no accounts. Its file is made once and read at each check. */
 public final class OnePassword implements Accounts {
 
     private static final int FEWEST_CHARACTERS = 12;

@@ -29,11 +29,12 @@ public final class Sessions {
     private final SessionFile file;
     private final Map<String, Session> byKey = new ConcurrentHashMap<>();
 
-    /** Takes over the sessions that the last console of this way in and this port has left. */
-    public Sessions(Accounts accounts, InstantSource clock, StateFolder state, String fileName) {
+    /** Takes over the sessions that the last console with this label has left. */
+    public Sessions(Accounts accounts, InstantSource clock, StateFolder state, String label) {
         this.accounts = accounts;
         this.clock = clock;
-        this.file = new SessionFile(state, fileName);
+        this.file = new SessionFile(state, label);
+        file.removeOlderThan(clock.instant().minus(LIFETIME));
         file.read().forEach((key, old) -> {
             Optional<String> password = accounts.kept(old.name());
             if (password.map(Tokens::hash).orElse(old.passwordHash()).equals(old.passwordHash())) {
