@@ -17,9 +17,16 @@ class HostNewsTest {
 
     @Test
     void aChangeIsSaidInAFewBeatsAndThenNowAndAgain() {
-        assertThat(said(1, 100)).containsExactly(1, 2, 3, 4, 5);
+        assertThat(said(1, 300)).startsWith(1, 2, 3, 4, 5);
         here = WITH_QEMU;
-        assertThat(said(101, 1_400)).containsExactly(101, 102, 103, 104, 105, 1301, 1302, 1303, 1304, 1305);
+        assertThat(said(301, 1_600)).containsExactly(301, 302, 303, 304, 305, 1501, 1502, 1503, 1504, 1505);
+    }
+
+    @Test
+    void whoeverMissesTheFirstBeatsLearnsItWithinFourMore() {
+        said(1, 30);
+
+        assertThat(said(31, 1_000)).startsWith(32, 36, 40).endsWith(236, 240);
     }
 
     @Test
