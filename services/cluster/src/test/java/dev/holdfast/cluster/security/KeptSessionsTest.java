@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.messaging.security.ReloadingTls;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,15 @@ class KeptSessionsTest {
 
         assertThat(tls.keystore()).isSameAs(first);
         assertThat(peers.list().version()).isEqualTo(7);
+    }
+
+    @Test
+    void readingTheFilesDerivesNoKeyInThousandsOfRounds() throws Exception {
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        first.store(stored, null);
+
+        // DER of INTEGER 10000, the JDK's default number of rounds, after the salt of 20 bytes.
+        assertThat(HexFormat.of().formatHex(stored.toByteArray())).doesNotContainPattern("0414.{40}02022710");
     }
 
     @Test

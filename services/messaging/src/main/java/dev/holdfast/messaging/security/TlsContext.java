@@ -45,6 +45,12 @@ record TlsContext(
     /** Clients of one service read its files once, and resume each other's sessions: a whole handshake costs far more. */
     private static final Map<Use, Reloaded<TlsContext>> SHARED = new ConcurrentHashMap<>();
 
+    static {
+        // Kafka puts a PEM key into a PKCS12 store in memory, without a password. The JDK still derives a key for it in 10,000
+        // rounds, three times for each reading, while connections wait. No process of ours writes such a store to a file.
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+    }
+
     private record Use(List<Path> files, boolean betweenPeers, String clientAuth) {}
 
     /**
