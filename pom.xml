@@ -49,7 +49,6 @@
     <bouncycastle.version>1.84</bouncycastle.version>
     <jte.version>3.2.5</jte.version>
     <htmx.version>2.0.10</htmx.version>
-    <htmx-sse.version>2.2.2</htmx-sse.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.15</greenmail.version>
     <axe.version>4.11.1</axe.version>
@@ -130,7 +129,6 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
-      <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx-ext-sse</artifactId><version>${htmx-sse.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope></dependency>
       <dependency>

@@ -15,7 +15,6 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId></dependency>
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx-ext-sse</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId><version>${project.version}</version>
