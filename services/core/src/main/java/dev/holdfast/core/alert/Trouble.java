@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <pre>
  * WATCHED --lasts--> OPEN --message--> TOLD --well for the settling time--> OVER --message--> forgotten
- * WATCHED, OPEN --well for the settling time--> forgotten;  OVER --wrong again--> OPEN
+ * WATCHED, OPEN --well for the settling time--> forgotten;  OVER --wrong again--> TOLD
  * </pre>
  *
  * @param since when it began; pauses before it was opened are left out
@@ -42,8 +42,9 @@ public record Trouble(
         return stage == Stage.OPEN || stage == Stage.TOLD;
     }
 
+    /** People who were not told that it is over need not be told that it is back. */
     public Trouble opened(String what) {
-        return new Trouble(id, Stage.OPEN, since, wellSince, what, lostGuests, lostAt);
+        return new Trouble(id, stage == Stage.OVER ? Stage.TOLD : Stage.OPEN, since, wellSince, what, lostGuests, lostAt);
     }
 
     public Trouble with(Stage next) {

@@ -30,7 +30,7 @@ final class Commands {
         }
         switch (command.request()) {
             case OperatorCommand.AttentionRequest request ->
-                answer(turn, command, Answer.no("this release has no rules for alerts and claims yet"));
+                answer(turn, command, AttentionCommands.answer(turn, command, request));
             case OperatorCommand.DeclareGuest declare -> { }
             case OperatorCommand.ConfirmOff confirmed -> { }
             case OperatorCommand.DrainNode drain -> onNode(turn, command, drain.node(), NodeCommands::drain);

@@ -15,6 +15,7 @@ import dev.holdfast.core.state.GuestState;
 /**
  * Last stage: what is asked, what was done, and then for every guest the next step towards what its owner wants.
  * The next step depends on the state alone, not on the input, so nothing is ever waited for that could be missed.
+ * Alerts come after all else.
  */
 final class Placement implements Stage {
 
@@ -38,6 +39,7 @@ final class Placement implements Stage {
         for (String guest : turn.state().guests().keySet()) {
             settle(turn, guest);
         }
+        Alerting.run(turn);
     }
 
     /** Topics are read side by side: what was written after the first settings may be read before them. */

@@ -10,6 +10,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Fold;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -43,6 +44,19 @@ public final class Turn {
     /** Changes soft state: what reading the input alone makes known. */
     void observe(UnaryOperator<ClusterState> change) {
         state = change.apply(state);
+    }
+
+    /** Takes steps that must not stop the decision maker: if they fail, all of them are undone and that is decided. */
+    void attempt(Runnable steps, Rule rule, Function<RuntimeException, Event> failure) {
+        ClusterState before = state;
+        int decided = decisions.size();
+        try {
+            steps.run();
+        } catch (RuntimeException e) {
+            state = before;
+            decisions.subList(decided, decisions.size()).clear();
+            decide(rule, failure.apply(e));
+        }
     }
 
     void decide(Rule rule, Event event) {

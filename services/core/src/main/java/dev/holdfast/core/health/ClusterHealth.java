@@ -21,6 +21,9 @@ import java.util.List;
  * otherwise                           log, majority, guests, nodes, copies; what fails now comes first
  * </pre>
  *
+ * <p>Alerts are decided by which findings there are, and a replay compares them. Their words may change; a finding that is
+ * added, dropped or given another limit needs another version of the journal's entries.
+ *
  * @param isCurrent whether what was read may be called live
  * @param findings what is not well, the worst first
  * @param summary how much is well, for when all of it is

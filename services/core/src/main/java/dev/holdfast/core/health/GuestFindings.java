@@ -45,12 +45,13 @@ public final class GuestFindings {
         return findings;
     }
 
-    static boolean answers(GuestState guest) {
+    /** Whether it runs, and its probe says so. */
+    public static boolean answers(GuestState guest) {
         return guest.phase() instanceof GuestPhase.Running running && running.answering();
     }
 
     /** Whether it waits for something before it can be started. */
-    static boolean isStuck(GuestState guest) {
+    public static boolean isStuck(GuestState guest) {
         return guest.waiting() != null && guest.runners().isEmpty();
     }
 
@@ -204,6 +205,18 @@ public final class GuestFindings {
             });
         }
         return failing;
+    }
+
+    /** Whether its copy on that node, which is so far behind, is late or fails again and again. */
+    public static boolean isLate(GuestState guest, String node, Duration behind) {
+        Replication.Target target = guest.replication().targets().get(node);
+        return target != null && target.failures() > LATE
+                || behind.compareTo(after(guest.spec().replication().interval(), LATE)) > 0;
+    }
+
+    /** Whether its snapshots fail, so that no node gets a new copy. */
+    public static boolean lacksSnapshots(GuestState guest) {
+        return !problem(guest.replication()).isEmpty();
     }
 
     private static String advice(GuestState guest) {

@@ -39,8 +39,8 @@ final class AttentionFold {
             case AttentionEvent.ClaimEnded ended -> before.withClaims(claimsBeside(before, ended.subject()).toList());
             case AttentionEvent.TroubleOpened opened ->
                 changed(before, List.of(opened.trouble()), trouble -> trouble.opened(opened.says()));
-            case AttentionEvent.TroubleClosed closed -> changed(before, List.of(closed.trouble()),
-                    trouble -> trouble.stage() == Trouble.Stage.TOLD ? trouble.with(Trouble.Stage.OVER) : null);
+            case AttentionEvent.TroubleClosed closed -> changed(before, List.of(closed.trouble()), trouble ->
+                    trouble.stage() == Trouble.Stage.TOLD ? trouble.with(Trouble.Stage.OVER).withLost(List.of(), null) : null);
             case AttentionEvent.AlertOrdered order ->
                 ordered(order.attempt() == 1 ? told(before, order.message()) : before, order, now);
             case AttentionEvent.AlertAnswered(AlertResult result) -> answered(before, result, now);

@@ -1,11 +1,14 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.alert.Claim;
+import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -228,6 +231,25 @@ public final class Observation {
     private static boolean runs(GuestState guest, String node, Incarnation incarnation, long epoch) {
         return guest.phase() instanceof GuestPhase.Running running
                 && running.runner().equals(new Runner(node, incarnation, epoch));
+    }
+
+    /** The clock of alerts and claims follows the newest heartbeats. */
+    public static ClusterState alertClock(ClusterState state) {
+        return state.withClock(state.clock().advanced(state));
+    }
+
+    /** What is watched, and since when each trouble is there or gone. Only events open and close one. */
+    public static ClusterState troubles(ClusterState state, List<Trouble> troubles) {
+        return troubles.equals(state.attention().troubles())
+                ? state
+                : state.withAttention(state.attention().withTroubles(troubles));
+    }
+
+    /** Since when the subjects of the claims are well. */
+    public static ClusterState claims(ClusterState state, List<Claim> claims) {
+        return claims.equals(state.attention().claims())
+                ? state
+                : state.withAttention(state.attention().withClaims(claims));
     }
 
     /** A node's promotion failed and another one holds a replica. It reports again after the next increment. */

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
@@ -9,15 +10,19 @@ import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.GuestSpecChange;
+import dev.holdfast.core.state.AlertClock;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -122,6 +127,13 @@ final class Cluster {
     /** Time passes and nobody writes. */
     void silenceFor(Duration time) {
         world = world.plus(time);
+    }
+
+    /** Hours pass for alerts and claims alone, without their heartbeats. */
+    void alertClockJumps(Duration time) {
+        AlertClock later = new AlertClock(state.clock().now().plus(time), state.clock().marks());
+        state = ClusterView.of(state)
+                .with(new Progress(state.nextOffset(), state.decisions(), later), state.nodes(), state.guests());
     }
 
     /** The machines that are up, or the ones named, beat in turn for that long. */
@@ -251,6 +263,13 @@ final class Cluster {
     void ask(String id, OperatorCommand.Request request) {
         read("operator.commands", request.target(),
                 new OperatorCommand(id, "test", "because", Instant.EPOCH, request));
+    }
+
+    /** Asks in that person's name, with what they saw or null, and returns the answer. */
+    ClusterEvent.CommandAnswered ask(String who, OperatorCommand.Request request, Seen seen) {
+        read("operator.commands", request.target(),
+                new OperatorCommand(nextId(), who, "because", Instant.EPOCH, request, seen));
+        return last(ClusterEvent.CommandAnswered.class);
     }
 
     /** Snapshots of the running guest reach these nodes. */

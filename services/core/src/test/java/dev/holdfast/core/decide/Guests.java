@@ -29,6 +29,10 @@ final class Guests {
         return spec(name, null, NodeRules.ANY, PATIENT);
     }
 
+    static GuestSpec namedOn(String name, String preferred) {
+        return spec(name, null, new NodeRules(List.of(), List.of(preferred), false, true), PATIENT);
+    }
+
     static GuestSpec losingAtMost(Duration maxDataLoss) {
         return spec("db", maxDataLoss, NodeRules.ANY, PATIENT);
     }

@@ -7,6 +7,7 @@ import dev.holdfast.encoding.input.Consumed;
 import dev.holdfast.encoding.input.InputReader;
 import dev.holdfast.encoding.input.KeptHeaders;
 import dev.holdfast.encoding.input.Reading;
+import dev.holdfast.encoding.input.SchemaGate;
 import dev.holdfast.encoding.input.SignatureGate;
 import dev.holdfast.encoding.journal.CheckpointPlan;
 import dev.holdfast.encoding.journal.EntityCodec;
@@ -28,6 +29,7 @@ import org.apache.kafka.streams.processor.api.RecordMetadata;
 final class JournalOrder implements Processor<byte[], byte[], String, Step> {
 
     private final SignatureGate gate;
+    private final SchemaGate schemas;
     private final InputReader reader;
     private final EntityCodec entities;
     private final CheckpointPlan checkpoints;
@@ -36,8 +38,10 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
     private ClusterState state;
     private JournalHead head;
 
-    JournalOrder(SignatureGate gate, InputReader reader, EntityCodec entities, CheckpointPlan checkpoints) {
+    JournalOrder(
+            SignatureGate gate, SchemaGate schemas, InputReader reader, EntityCodec entities, CheckpointPlan checkpoints) {
         this.gate = gate;
+        this.schemas = schemas;
         this.reader = reader;
         this.entities = entities;
         this.checkpoints = checkpoints;
@@ -54,7 +58,7 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
 
     @Override
     public void process(Record<byte[], byte[]> record) {
-        Consumed passed = gate.pass(consumed(record), state.settings());
+        Consumed passed = gate.pass(schemas.pass(consumed(record)), state.settings());
         Reading reading = reader.read(passed);
         Step step = Step.begin(
                 state, InputReader.journalled(passed, reading), reading, new JournalLines(head, checkpoints, now()));

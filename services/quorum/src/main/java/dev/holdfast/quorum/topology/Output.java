@@ -3,6 +3,7 @@ package dev.holdfast.quorum.topology;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.encoding.DeadLetter;
 import dev.holdfast.encoding.StateKey;
 import dev.holdfast.encoding.journal.StateEntities;
@@ -52,9 +53,12 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
         }
         List<Outgoing> changed = new ArrayList<>();
         changed.add(new Outgoing(StateKey.JOURNAL, step.journal().head()));
-        for (Map.Entry<String, Record> entity : StateEntities.changed(step.before(), step.turn().state()).entrySet()) {
-            changed.add(new Outgoing(entity.getKey(), entity.getValue()));
+        Map<String, Record> entities = StateEntities.changed(step.before(), step.turn().state());
+        if (step.reading().input().body() instanceof OperatorCommand command && command.seen() != null) {
+            // Whoever is told to look again must find what was decided by, also what only heartbeats have changed.
+            step.turn().state().nodes().forEach((name, node) -> entities.put(StateKey.node(name), node));
         }
+        entities.forEach((key, entity) -> changed.add(new Outgoing(key, entity)));
         return changed;
     }
 

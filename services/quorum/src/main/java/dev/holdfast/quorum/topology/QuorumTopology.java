@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Stage;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.input.InputReader;
+import dev.holdfast.encoding.input.SchemaGate;
 import dev.holdfast.encoding.input.SignatureGate;
 import dev.holdfast.encoding.journal.CheckpointPlan;
 import dev.holdfast.encoding.journal.EntityCodec;
@@ -61,7 +62,8 @@ public final class QuorumTopology {
         EntityCodec entities = new EntityCodec(codecs);
         InputReader reader = new InputReader(codecs);
         String[] sources = TopicCatalogue.INPUTS.stream().map(QuorumTopology::readName).toArray(String[]::new);
-        topology.addProcessor(JOURNAL_ORDER, () -> new JournalOrder(new SignatureGate(codecs), reader, entities, checkpoints), sources);
+        topology.addProcessor(JOURNAL_ORDER, () -> new JournalOrder(
+                new SignatureGate(codecs), new SchemaGate(codecs), reader, entities, checkpoints), sources);
         topology.addStateStore(store(), JOURNAL_ORDER);
         ValueCodec journal = codecs.of(TopicCatalogue.AUDIT_JOURNAL);
         topology.addProcessor(JOURNAL, () -> new Journalling(journal, entities), addStages(topology));
