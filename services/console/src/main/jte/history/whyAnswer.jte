@@ -27,7 +27,7 @@
 </dl>
 @endif
 @if(explanation.chain().size() > 1)
-<p><b>Decisions before and after:</b></p>
+<details class="why-more" open="${!isPart}"><summary>Decisions before and after: ${explanation.chain().size()}</summary>
 <ol class="why-chain">
 @for(var told : explanation.chain())
 <li><span class="dim">${WhyAnswer.time(told)}
@@ -35,6 +35,7 @@
 ${told.decision().cause().rule().name()}</span> ${Passwords.masked(told.decision().event().summary())}</li>
 @endfor
 </ol>
+</details>
 @endif
 @if(isPart && explanation.decision() != null)
 <p><a href="${Link.to("/why", "decision", explanation.decision().decision().sequence())}">Open as a page</a></p>

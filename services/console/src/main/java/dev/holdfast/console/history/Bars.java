@@ -53,8 +53,8 @@ public final class Bars {
             List<Span> group = spans.subList(first, next);
             Span worst = group.stream().max(Comparator.comparing(span -> BETTER_TO_WORSE.indexOf(span.kind()))).get();
             String more = group.size() == 1 ? "" : " (the worst of " + group.size() + " states)";
-            joined.add(new Span(
-                    group.getFirst().from(), group.getLast().to(), worst.kind(), Passwords.masked(worst.says()) + more));
+            String says = Passwords.masked(worst.says()) + more;
+            joined.add(new Span(group.getFirst().from(), group.getLast().to(), worst.kind(), says));
         }
         return joined;
     }

@@ -97,6 +97,7 @@ final class FoldQueue implements AutoCloseable {
         close();
     }
 
+    /** Takes no more work. */
     @Override
     public void close() {
         thread.shutdown();

@@ -226,7 +226,9 @@ public final class JournalPast implements Past, AutoCloseable {
 
     private static boolean isCurrent(Reading reading) {
         Duration age = reading.overview() == null ? null : reading.overview().age();
-        return reading.problem().isEmpty() && age != null && age.plus(reading.overview().undecided()).compareTo(OLD) < 0;
+        return reading.problem().isEmpty()
+                && age != null
+                && age.plus(reading.overview().undecided()).compareTo(OLD) < 0;
     }
 
     @Override

@@ -38,6 +38,7 @@ record LaneChoice(List<Lane> lanes, String leftOut) {
     }
 
     private static String leftOut(int count, String which) {
-        return count == 0 ? "" : count + (count == 1 ? " lane " + which + " is" : " lanes " + which + " are") + " left out. ";
+        String lanes = count == 1 ? "1 lane " + which + " is" : count + " lanes " + which + " are";
+        return count == 0 ? "" : lanes + " left out. ";
     }
 }

@@ -162,7 +162,8 @@ class JournalPastTest {
     }
 
     private static boolean isFencing(Occurrence event) {
-        return event instanceof Occurrence.Decided decided && decided.decision().event() instanceof NodeEvent.NodeFenced;
+        return event instanceof Occurrence.Decided decided
+                && decided.decision().event() instanceof NodeEvent.NodeFenced;
     }
 
     private Turn fencing() {

@@ -96,8 +96,8 @@ final class RecordedCluster implements Readings, AutoCloseable {
     @Override
     public Reading now() {
         Instant at = SimulatedJournal.BEGINNING.plus(run.now()).plus(waited);
-        Overview overview =
-                new Overview(run.state(), LastBeats.of(List.of()), waited, Duration.ZERO, Map.of(), Map.of(), List.of());
+        Overview overview = new Overview(
+                run.state(), LastBeats.of(List.of()), waited, Duration.ZERO, Map.of(), Map.of(), List.of());
         return new Reading(at, overview, events, "");
     }
 
