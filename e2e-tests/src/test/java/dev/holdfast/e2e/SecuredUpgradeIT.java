@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.security.AccessReports;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.read.AccessReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

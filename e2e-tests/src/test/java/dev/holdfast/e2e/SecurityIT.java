@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.AccessReports;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.NodeFolder;
@@ -44,6 +43,7 @@ import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.doctor;
 
-import dev.holdfast.cli.security.AccessReports;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.view.read.AccessReports;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.doctor;
 
 import dev.holdfast.cli.local.FolderTrouble;
-import dev.holdfast.cli.security.AccessReports;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
@@ -13,6 +12,7 @@ import dev.holdfast.node.alerts.ReceiversFile;
 import dev.holdfast.node.links.LinksClient;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
+import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Notice;
 import dev.holdfast.view.read.SlowDisks;

@@ -10,6 +10,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessTopic;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Host;
 import dev.holdfast.view.read.SettingsReader;

@@ -5,6 +5,7 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessRules;
+import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import java.util.function.Consumer;
 

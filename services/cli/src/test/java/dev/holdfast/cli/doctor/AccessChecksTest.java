@@ -2,9 +2,9 @@ package dev.holdfast.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.security.AccessReports;
 import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.view.read.AccessReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
