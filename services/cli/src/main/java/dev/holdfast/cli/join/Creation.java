@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,10 +29,10 @@ public final class Creation {
     private final Member own;
 
     /** @throws InvalidConfig if a value breaks its rule */
-    public Creation(Blueprint blueprint, Greeting self, Machine here, Lobby lobby) {
+    public Creation(Blueprint blueprint, Optional<String> domain, Greeting self, Machine here, Lobby lobby) {
         Map<String, String> placeholders = blueprint.nodes().stream().collect(Collectors.toMap(node -> node, node -> node));
         this.draft = new ClusterConfig(blueprint.name(), Uuid.randomUuid().toString(), new Addresses(placeholders), blueprint.nodes(),
-                blueprint.profile(), blueprint.registryUrl(), blueprint.dataset());
+                blueprint.profile(), blueprint.registryUrl(), blueprint.dataset()).inDomain(domain);
         this.lobby = lobby;
         this.own = new Member(self.nameBeside(List.of()), self.address(), here);
         addresses(List.of(own));
@@ -51,7 +52,7 @@ public final class Creation {
 
         Addresses addresses = addresses(members());
         ClusterConfig config = new ClusterConfig(draft.name(), draft.clusterId(), addresses, List.copyOf(addresses.byNode().keySet()),
-                draft.profile(), draft.registryUrl(), draft.dataset()).secured(true);
+                draft.profile(), draft.registryUrl(), draft.dataset()).secured(true).inDomain(draft.domain());
         install(config);
         start(config, within);
         return "Cluster %s runs on %s, with access control. Its authority's key is on %s, in %s.%n".formatted(

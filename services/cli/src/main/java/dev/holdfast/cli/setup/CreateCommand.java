@@ -54,6 +54,13 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
             description = "Keep guests' volumes under this ZFS dataset of each machine. Default: plain directories")
     private String dataset;
 
+    @Option(
+            names = "--domain",
+            paramLabel = "DOMAIN",
+            description = "Call the nodes NODE.DOMAIN.holdfast, so that one client can tell several clusters apart. "
+                    + "It cannot be changed later. Default: NODE.holdfast")
+    private String domain;
+
     @Override
     public Integer call() {
         requireFolderOfUnit();
@@ -68,7 +75,8 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
                 new Blueprint(name, Blueprint.of(nodes, profile).nodes(), profile, Optional.empty(), Optional.ofNullable(dataset), true);
         Lobby lobby = new Lobby(screen());
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
-            Creation creation = new Creation(blueprint, Greeting.ofNew(node, address()), here, lobby);
+            Creation creation = new Creation(
+                    blueprint, Optional.ofNullable(domain), Greeting.ofNew(node, address()), here, lobby);
             Systemd.requireUnit();
             String text = lobby.conclude(name, () -> creation.run(timeout()));
             screen().result(text, Fields.of("name", name).and("nodes", ClusterFile.read(UnitFolder.FOLDER.root()).nodes()));

@@ -68,6 +68,13 @@ public final class InitCommand extends Verb implements TopCommand {
     private String dataset;
 
     @Option(
+            names = "--domain",
+            paramLabel = "DOMAIN",
+            description = "Call the nodes NODE.DOMAIN.holdfast, so that one client can tell several clusters apart. "
+                    + "It cannot be changed later. Default: NODE.holdfast")
+    private String domain;
+
+    @Option(
             names = "--secure",
             description = "Turn on access control: create certificates and passwords. The brokers then require a login.")
     private boolean secure;
@@ -94,7 +101,8 @@ public final class InitCommand extends Verb implements TopCommand {
             Map<String, String> byNode = byNode();
             ClusterConfig config = new ClusterConfig(
                     name, Uuid.randomUuid().toString(), new Addresses(byNode), List.copyOf(byNode.keySet()), profile,
-                    Optional.ofNullable(registryUrl), Optional.ofNullable(dataset)).secured(secure);
+                    Optional.ofNullable(registryUrl), Optional.ofNullable(dataset))
+                    .secured(secure).inDomain(Optional.ofNullable(domain));
             Files.createDirectories(folder.root());
             return new ClusterInit(folder).create(config);
         } catch (ExistingData | InvalidConfig refused) {

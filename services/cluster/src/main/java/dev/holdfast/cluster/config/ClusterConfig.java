@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  * @param dataset     ZFS dataset under which each node keeps its guests' volumes, with {@link #NODE} for the node's name;
  *                    empty means plain directories in the node's folder
  * @param secure      whether the brokers ask everybody who they are, and nodes sign what they write; never taken back
+ * @param domain      makes the nodes' host names those of this cluster alone; fixed at init. Empty in most clusters
  */
 public record ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, List<NonVoter> nonVoters,
-        String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure) {
+        String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure, Optional<String> domain) {
     /** Stands for the node's name in the dataset. */
     public static final String NODE = "{node}";
     /** Names of the timing profiles. */
@@ -37,6 +38,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     public static final String DOMAIN = ".holdfast";
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,29}");
+    private static final Pattern LABEL = Pattern.compile("[a-z]([a-z0-9-]{0,28}[a-z0-9])?");
     private static final Pattern DATASET = Pattern.compile("[A-Za-z][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*");
     private static final Pattern CLUSTER_ID = Pattern.compile("[A-Za-z0-9_-]{22}");
 
@@ -59,9 +61,17 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         registryUrl.ifPresent(ClusterConfig::requireHttp);
         InvalidConfig.require(dataset != null, "dataset", null, "must name a ZFS dataset, or be left out");
         dataset.ifPresent(text -> requireDataset(text, reach));
+        InvalidConfig.require(domain.isEmpty() || LABEL.matcher(domain.get()).matches(), "domain", domain.orElse(null),
+                "must be at most 30 small letters, digits and dashes, begin with a letter and not end in a dash");
         requireEveryAddress(reach, voters);
         voters = List.copyOf(voters);
         nonVoters = List.copyOf(nonVoters);
+    }
+
+    /** A cluster without a domain. */
+    public ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, List<NonVoter> nonVoters,
+            String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure) {
+        this(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, Optional.empty());
     }
 
     /** A cluster to which no node was added, and without access control. */
@@ -72,7 +82,12 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same with access control, or without. */
     public ClusterConfig secured(boolean wanted) {
-        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, wanted);
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, wanted, domain);
+    }
+
+    /** The same with that domain, or without one. Only for a cluster that is being made. */
+    public ClusterConfig inDomain(Optional<String> wanted) {
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, wanted);
     }
 
     /** Names of all nodes: the voters, then the others. */
@@ -109,7 +124,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same cluster with these nodes beside its voters. */
     public ClusterConfig with(List<NonVoter> others) {
-        return new ClusterConfig(name, clusterId, reach, voters, others, profile, registryUrl, dataset, secure);
+        return new ClusterConfig(name, clusterId, reach, voters, others, profile, registryUrl, dataset, secure, domain);
     }
 
     /**
@@ -127,7 +142,8 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         Addresses all = new Addresses(byNode);
         byNode.keySet().retainAll(voters);
         List<NonVoter> others = nonVoters.stream().map(node -> node.at(all.byNode().get(node.name()))).toList();
-        return new ClusterConfig(name, clusterId, new Addresses(byNode), voters, others, profile, registryUrl, dataset, secure);
+        return new ClusterConfig(
+                name, clusterId, new Addresses(byNode), voters, others, profile, registryUrl, dataset, secure, domain);
     }
 
     /** The ZFS dataset of a node's volumes; empty if it keeps them as directories. */
@@ -137,7 +153,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** Host name under which a node is known to Kafka and to the other nodes. */
     public String hostOf(String node) {
-        return node + DOMAIN;
+        return node + domain.map(own -> "." + own).orElse("") + DOMAIN;
     }
 
     /**
@@ -198,7 +214,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same cluster in another part of the loopback network, for when its ports are taken at start. */
     public ClusterConfig inNet(Net other) {
-        return new ClusterConfig(name, clusterId, other, voters, nonVoters, profile, registryUrl, dataset, secure);
+        return new ClusterConfig(name, clusterId, other, voters, nonVoters, profile, registryUrl, dataset, secure, domain);
     }
 
     private static void requireEveryAddress(Reach reach, List<String> voters) {

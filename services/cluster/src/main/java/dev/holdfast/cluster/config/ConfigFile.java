@@ -26,7 +26,7 @@ public final class ConfigFile {
     private static final String ALLOWED_PROGRAMS = "allowedPrograms";
     private static final Set<String> CLUSTER_FIELDS = Set.of(
             "name", "clusterId", "net", Addresses.FIELD, "nodes", NON_VOTERS, "profile", "registryUrl", "dataset",
-            "secure");
+            "secure", "domain");
 
     private ConfigFile() {
     }
@@ -91,7 +91,8 @@ public final class ConfigFile {
         return new ClusterConfig(text(fields, "name"), text(fields, "clusterId"), reach(fields),
                 names(fields.get("nodes")), nonVoters(fields.get(NON_VOTERS)), text(fields, "profile"),
                 Optional.ofNullable(text(fields, "registryUrl")).map(ConfigFile::url),
-                Optional.ofNullable(text(fields, "dataset")), flag(fields, "secure"));
+                Optional.ofNullable(text(fields, "dataset")), flag(fields, "secure"),
+                Optional.ofNullable(text(fields, "domain")));
     }
 
     private static boolean flag(Map<String, Object> fields, String field) {
@@ -183,6 +184,7 @@ public final class ConfigFile {
         fields.put("profile", config.profile());
         config.registryUrl().ifPresent(url -> fields.put("registryUrl", url.toString()));
         config.dataset().ifPresent(dataset -> fields.put("dataset", dataset));
+        config.domain().ifPresent(domain -> fields.put("domain", domain));
         if (config.secure()) {
             fields.put("secure", true);
         }
