@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Takes secrets out of free text: a guest's program may repeat in an error what its specification gave it. */
-final class Secrets {
+public final class Secrets {
 
     /** Shorter values are ordinary words and numbers more often than secrets. */
     private static final int SHORTEST_VALUE = 8;
@@ -20,7 +20,7 @@ final class Secrets {
     private Secrets() {}
 
     /** @param guest whom the text is about; null if it is about no guest */
-    static String masked(String text, GuestState guest) {
+    public static String masked(String text, GuestState guest) {
         if (text == null || text.isEmpty()) {
             return "";
         }
