@@ -14,6 +14,8 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.Seen;
+import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.StateKey;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -21,6 +23,7 @@ import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,6 +42,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 public final class Operator {
 
     private static final Duration POLL = Duration.ofMillis(200);
+    /** Records in which the answer to a repeated command is looked for. */
+    private static final long RECENT = 2_000;
 
     private final ClusterAccess access;
     private final String who;
@@ -68,6 +73,52 @@ public final class Operator {
             Position written = write(command(id, request));
             return await(events, written, event -> toCommand(id, event));
         }
+    }
+
+    /**
+     * Asks under an id that may have been used before, as by a second click. The decision maker does not answer an id
+     * twice, so an answer among the recent decisions is returned, and nothing is written then.
+     *
+     * @param seen what the person saw; the decision maker refuses the request if that has changed
+     * @throws Failure if it cannot be written, is not answered in time, or is not safe with the schemas in force
+     */
+    public Answer ask(String id, OperatorCommand.Request request, Seen seen) {
+        OperatorCommand command = asCarried(
+                new OperatorCommand(id, who, why, clock.instant().truncatedTo(ChronoUnit.MILLIS), request, seen),
+                access.codecs());
+        try (Timeline events = Timeline.fromLast(access, RECENT)) {
+            return answerAmong(events.readToEnd(), id).orElseGet(() -> {
+                Position written = write(record(TopicCatalogue.OPERATOR_COMMANDS, request.target(), command));
+                return await(events, written, event -> toCommand(id, event));
+            });
+        }
+    }
+
+    /** The answer to the command of that id, if it is one of these. */
+    public static Optional<Answer> answerAmong(List<Occurrence> occurrences, String id) {
+        return occurrences.stream()
+                .flatMap(each -> each instanceof Occurrence.Decided decided
+                        ? toCommand(id, decided.decision()).stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    /** Older schemas have no place for what a person saw. Only what cannot lose data goes without it. */
+    static OperatorCommand asCarried(OperatorCommand command, Codecs codecs) {
+        var codec = codecs.of(TopicCatalogue.OPERATOR_COMMANDS);
+        if (codec.carriesAllOf(command)) {
+            return command;
+        }
+        OperatorCommand.Request request = command.request();
+        OperatorCommand plain = new OperatorCommand(command.id(), command.who(), command.why(), command.at(), request);
+        boolean needsSeen = request instanceof OperatorCommand.ConfirmOff || request instanceof OperatorCommand.AcceptLoss;
+        if (needsSeen || !codec.carriesAllOf(plain)) {
+            throw Failure.failed("the cluster still uses the previous release's schemas, which cannot carry "
+                    + (needsSeen ? "the facts that you saw" : "this command")
+                    + ". When all nodes run this release, run './holdfast schemas register' and try again"
+                    + (needsSeen ? ". Until then use './holdfast fence confirm' or './holdfast guest accept-loss'" : ""));
+        }
+        return plain;
     }
 
     /**
