@@ -1,31 +1,36 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.console.http.Link;
+import dev.holdfast.core.alert.Subject.Kind;
 import dev.holdfast.messaging.security.Role;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
-/** What a person can do in the console, and the role that the cluster asks for it. */
+/** What a person can do in the console, and to what. */
 enum Act {
-    START("Start", Role.OPERATE, false),
-    STOP("Stop", Role.OPERATE, true),
-    SWITCH_OVER("Switch over", Role.OPERATE, true),
-    CLEAR("Clear the error", Role.OPERATE, false),
-    RESUME("Resume replication", Role.OPERATE, false),
-    ACCEPT_LOSS("Accept the loss", Role.ADMINISTRATE, true),
-    MAINTENANCE_ON("Begin maintenance", Role.OPERATE, true),
-    MAINTENANCE_OFF("End maintenance", Role.OPERATE, false),
-    CONFIRM_OFF("The node is off", Role.ADMINISTRATE, true);
+    START("Start", Kind.GUEST),
+    STOP("Stop", Kind.GUEST),
+    SWITCH_OVER("Switch over", Kind.GUEST),
+    CLEAR("Clear the error", Kind.GUEST),
+    RESUME("Resume replication", Kind.GUEST),
+    ACCEPT_LOSS("Accept the loss", Kind.GUEST),
+    MAINTENANCE_ON("Begin maintenance", Kind.NODE),
+    MAINTENANCE_OFF("End maintenance", Kind.NODE),
+    CONFIRM_OFF("The node is off", Kind.NODE),
+    CLAIM("I am on it", Kind.values()),
+    RELEASE("I am no longer on it", Kind.values()),
+    TAKE_OVER("Take over", Kind.values()),
+    TEST_ALERT("Send a test alert", Kind.CLUSTER),
+    SILENCE("Silence alerts", Kind.CLUSTER),
+    END_SILENCE("End the silence", Kind.CLUSTER);
 
     private final String label;
-    private final Role role;
-    private final boolean hurts;
+    private final Set<Kind> subjects;
 
-    Act(String label, Role role, boolean hurts) {
+    Act(String label, Kind... subjects) {
         this.label = label;
-        this.role = role;
-        this.hurts = hurts;
+        this.subjects = Set.of(subjects);
     }
 
     static Optional<Act> named(String word) {
@@ -37,11 +42,35 @@ enum Act {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    boolean isOpenTo(Role visitor) {
-        return visitor.compareTo(role) >= 0;
+    String label() {
+        return label;
     }
 
-    Button button(String target) {
-        return new Button(label, Link.to("/act", "do", word(), "on", target), hurts);
+    boolean appliesTo(Kind subject) {
+        return subjects.contains(subject);
+    }
+
+    /** The same as the voters ask for at their request port. */
+    Role role() {
+        return this == ACCEPT_LOSS || this == CONFIRM_OFF ? Role.ADMINISTRATE : Role.OPERATE;
+    }
+
+    boolean isOpenTo(Role visitor) {
+        return visitor.compareTo(role()) >= 0;
+    }
+
+    /** Whether it interrupts a service or can lose data. */
+    boolean hurts() {
+        return switch (this) {
+            case STOP, SWITCH_OVER, ACCEPT_LOSS, MAINTENANCE_ON, CONFIRM_OFF -> true;
+            default -> false;
+        };
+    }
+
+    boolean needsReason() {
+        return switch (this) {
+            case CLAIM, RELEASE, TAKE_OVER, TEST_ALERT -> false;
+            default -> true;
+        };
     }
 }

@@ -5,53 +5,81 @@ import dev.holdfast.console.http.Route;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
+import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The acts of one cluster. No button is offered to a role that may not use it, or on old data. */
 public final class Acts {
 
-    private final ClusterConfig cluster;
-    private final Readings readings;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Names names = new Names();
+    private final ActRoutes routes;
 
     public Acts(ClusterConfig cluster, Readings readings) {
-        this.cluster = cluster;
-        this.readings = readings;
+        this(cluster, readings, new Outbox(Acts::send, task -> Thread.ofPlatform().daemon().name("act").start(task)));
     }
 
+    Acts(ClusterConfig cluster, Readings readings, Outbox outbox) {
+        this.routes = new ActRoutes(cluster, readings, outbox, names);
+    }
+
+    private static Operator.Answer send(Visitor visitor, OperatorCommand command) {
+        try (ClusterAccess access = visitor.connect()) {
+            return new Operator(access, command.who(), command.why(), PATIENCE).ask(command.id(), command.request(), command.seen());
+        }
+    }
+
+    /** {@code /act} and {@code /act/answer}. */
     public List<Route> routes() {
-        return List.of();
+        return routes.all();
     }
 
     public List<Button> forGuest(Reading reading, Visitor visitor, String guest) {
-        return buttons(reading, visitor, guest, Act.START, Act.CLEAR, Act.RESUME, Act.SWITCH_OVER, Act.STOP, Act.ACCEPT_LOSS);
+        return buttons(reading, visitor, Subject.guest(guest), Stream.of(
+                Act.START, Act.CLEAR, Act.RESUME, Act.SWITCH_OVER, Act.STOP, Act.ACCEPT_LOSS, Act.RELEASE, Act.TAKE_OVER));
     }
 
     public List<Button> forNode(Reading reading, Visitor visitor, String node) {
-        return buttons(reading, visitor, node, Act.MAINTENANCE_OFF, Act.MAINTENANCE_ON, Act.CONFIRM_OFF);
+        return buttons(reading, visitor, Subject.node(node), Stream.of(
+                Act.MAINTENANCE_OFF, Act.MAINTENANCE_ON, Act.CONFIRM_OFF, Act.RELEASE, Act.TAKE_OVER));
     }
 
-    /** What can end that trouble. */
+    /** "I am on it", and what can end that trouble. */
     public List<Button> forFinding(Reading reading, Visitor visitor, Finding finding) {
+        Stream<Act> remedies = switch (finding.area()) {
+            case GUEST -> Stream.of(Act.CLEAR, Act.ACCEPT_LOSS);
+            case COPIES -> Stream.of(Act.RESUME);
+            case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
+            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK -> Stream.empty();
+        };
+        return buttons(reading, visitor, subjectOf(finding), Stream.concat(Stream.of(Act.CLAIM, Act.RELEASE, Act.TAKE_OVER), remedies));
+    }
+
+    /** What a person claims who works on that finding. */
+    public static Subject subjectOf(Finding finding) {
         return switch (finding.area()) {
-            case GUEST -> buttons(reading, visitor, finding.subject(), Act.CLEAR, Act.ACCEPT_LOSS);
-            case COPIES -> buttons(reading, visitor, finding.subject(), Act.RESUME);
-            case NODE -> buttons(reading, visitor, finding.subject(), Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
-            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK -> List.of();
+            case GUEST, COPIES -> Subject.guest(finding.subject());
+            case NODE, GUARD, POOL, DISK, CLOCK -> Subject.node(finding.subject());
+            case LOG, MAJORITY -> Subject.CLUSTER;
         };
     }
 
     public List<Button> forAlerts(Reading reading, Visitor visitor) {
-        return List.of();
+        return buttons(reading, visitor, Subject.CLUSTER, Stream.of(Act.TEST_ALERT, Act.SILENCE, Act.END_SILENCE));
     }
 
-    private static List<Button> buttons(Reading reading, Visitor visitor, String target, Act... acts) {
-        return !Offers.isCurrent(reading)
-                ? List.of()
-                : Stream.of(acts)
-                        .filter(act -> act.isOpenTo(visitor.role()) && Offers.fits(act, reading.overview().state(), target))
-                        .map(act -> act.button(target))
-                        .toList();
+    private List<Button> buttons(Reading reading, Visitor visitor, Subject subject, Stream<Act> acts) {
+        return acts.filter(act -> act.isOpenTo(visitor.role()) && Offers.isCurrent(reading))
+                .map(act -> new Intent(act, subject))
+                .filter(intent -> Offers.fits(intent, reading.overview().state(), names.of(visitor)))
+                .map(Intent::button)
+                .toList();
     }
 }

@@ -1,6 +1,9 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.console.live.Reading;
+import dev.holdfast.core.alert.Attention;
+import dev.holdfast.core.alert.Claim;
+import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.state.ClusterState;
@@ -8,6 +11,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.overview.Overview;
+import java.util.Optional;
 
 /** Which acts make sense now. The decision maker has the last word on each. */
 final class Offers {
@@ -24,12 +28,33 @@ final class Offers {
                 && overview.undecided().compareTo(overview.state().settings().timing().lease()) < 0;
     }
 
-    static boolean fits(Act act, ClusterState state, String target) {
-        GuestState guest = state.guests().get(target);
-        return switch (act) {
-            case START, STOP, SWITCH_OVER, CLEAR, RESUME, ACCEPT_LOSS ->
-                guest != null && !guest.removing() && fits(act, guest);
-            case MAINTENANCE_ON, MAINTENANCE_OFF, CONFIRM_OFF -> state.isNode(target) && fits(act, state.node(target));
+    static boolean exists(Subject subject, ClusterState state) {
+        return switch (subject.kind()) {
+            case GUEST -> state.guests().containsKey(subject.name());
+            case NODE -> state.isNode(subject.name());
+            case CLUSTER -> true;
+        };
+    }
+
+    /** @param person who looks; empty if no name is known yet */
+    static boolean fits(Intent intent, ClusterState state, String person) {
+        if (!exists(intent.subject(), state)) {
+            return false;
+        }
+        Attention attention = state.attention();
+        Optional<String> onIt = attention.claim(intent.subject()).map(claim -> Claim.personOf(claim.who()));
+        return switch (intent.act()) {
+            case START, STOP, SWITCH_OVER, CLEAR, RESUME, ACCEPT_LOSS -> {
+                GuestState guest = state.guests().get(intent.name());
+                yield !guest.removing() && fits(intent.act(), guest);
+            }
+            case MAINTENANCE_ON, MAINTENANCE_OFF, CONFIRM_OFF -> fits(intent.act(), state.node(intent.name()));
+            case CLAIM -> onIt.isEmpty();
+            case RELEASE -> onIt.filter(person::equals).isPresent();
+            case TAKE_OVER -> onIt.filter(other -> !other.equals(person)).isPresent();
+            case TEST_ALERT -> true;
+            case SILENCE -> attention.alertsOn();
+            case END_SILENCE -> attention.silence() != null;
         };
     }
 
@@ -41,7 +66,8 @@ final class Offers {
             case SWITCH_OVER -> guest.isWanted() && guest.phase() instanceof GuestPhase.Running && guest.move() == null;
             case CLEAR -> inError;
             case RESUME -> guest.replication().isPaused();
-            case ACCEPT_LOSS -> guest.waiting() != null && guest.waiting().reason().contains("accept the loss");
+            case ACCEPT_LOSS -> guest.isWanted() && guest.waiting() != null
+                    && guest.waiting().reason().contains("accept the loss");
             default -> false;
         };
     }

@@ -1,0 +1,147 @@
+package dev.holdfast.console.act;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.console.http.Request;
+import dev.holdfast.console.http.Response;
+import dev.holdfast.console.http.Route;
+import dev.holdfast.console.http.Templates;
+import dev.holdfast.console.http.Visitor;
+import dev.holdfast.console.live.Reading;
+import dev.holdfast.console.live.Readings;
+import dev.holdfast.console.page.Frame;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/** The three steps of an act: the question, the form that is posted, and the page of the answer. */
+final class ActRoutes {
+
+    private static final int DRAFTS = 64;
+    private static final int BAD_FORM = 400;
+    private static final int FORBIDDEN = 403;
+    private static final int CONFLICT = 409;
+
+    private final ClusterConfig cluster;
+    private final Readings readings;
+    private final Outbox outbox;
+    private final Names names;
+    /** What was typed, by session and command, for "Ask again". */
+    private final Recent<Typed> drafts = new Recent<>(DRAFTS);
+
+    ActRoutes(ClusterConfig cluster, Readings readings, Outbox outbox, Names names) {
+        this.cluster = cluster;
+        this.readings = readings;
+        this.outbox = outbox;
+        this.names = names;
+    }
+
+    List<Route> all() {
+        return List.of(Route.get("/act", this::ask), Route.post("/act", this::send), Route.get("/act/answer", this::answer));
+    }
+
+    private Response ask(Request request) {
+        Intent intent = Intent.of(request);
+        Visitor visitor = request.visitor();
+        Reading reading = readings.now();
+        String id = Form.idOf(request).orElseGet(() -> UUID.randomUUID().toString());
+        return obstacle(intent, id, visitor, reading).orElseGet(() -> {
+            Typed typed = drafts.get(visitor.token() + id).orElseGet(() -> Typed.nothing(names.of(visitor)));
+            return question(200, fresh(intent, id, typed, reading), visitor, reading, List.of(), Map.of());
+        });
+    }
+
+    private Response send(Request request) {
+        Form form = Form.of(request);
+        Intent intent = form.intent();
+        Visitor visitor = request.visitor();
+        Reading reading = readings.now();
+        if (!form.cluster().equals(cluster.clusterId())) {
+            return notSent(CONFLICT, intent, visitor, "This form is of another cluster",
+                    "This console shows " + cluster.name() + ". Check the address in your browser.", "");
+        }
+        drafts.put(visitor.token() + form.id(), form.typed());
+        return obstacle(intent, form.id(), visitor, reading).orElseGet(() -> {
+            if (form.isExpired(reading.at())) {
+                String notice = "Your form was older than " + Form.VALID_FOR.toMinutes() + " minutes, so it was not sent. "
+                        + "These are the facts now: read them again.";
+                return question(CONFLICT, fresh(intent, form.id(), form.typed(), reading), visitor, reading, List.of(notice), Map.of());
+            }
+            Map<String, String> errors = form.errors(visitor, reading.at());
+            if (!errors.isEmpty()) {
+                // The form keeps what was seen at first: a person who corrects a field does not read the facts again.
+                return question(BAD_FORM, form, visitor, reading, List.of(), errors);
+            }
+            OperatorCommand command = form.command(visitor, reading.at());
+            names.remember(visitor, command.who());
+            outbox.send(visitor, command);
+            return new Response.Redirect(intent.answer(form.id()));
+        });
+    }
+
+    private Response answer(Request request) {
+        Intent intent = Intent.of(request);
+        String id = Form.idOf(request).orElseThrow(() -> Failure.badInput("This link names no command. See the page Events."));
+        Reading reading = readings.now();
+        AnswerPage page = new Answers(intent, id, reading).page(outbox.status(id));
+        return show(200, page.masked(mask(intent, reading)), intent, request.visitor());
+    }
+
+    /** An error that is quoted may repeat what the guest's specification holds. */
+    private static UnaryOperator<String> mask(Intent intent, Reading reading) {
+        GuestState guest = reading.overview() == null ? null : reading.overview().state().guests().get(intent.guest());
+        return text -> Secrets.masked(text, guest);
+    }
+
+    /** What is shown in the place of a question, and of sending its form. */
+    private Optional<Response> obstacle(Intent intent, String id, Visitor visitor, Reading reading) {
+        if (!intent.act().isOpenTo(visitor.role())) {
+            return Optional.of(notSent(FORBIDDEN, intent, visitor, "You may not do this",
+                    "You have the role " + visitor.role() + ", but this needs the role " + intent.act().role() + ".", ""));
+        }
+        if (outbox.isTaken(id) || new Answers(intent, id, reading).isAnswered()) {
+            return Optional.of(new Response.Redirect(intent.answer(id)));
+        }
+        return Offers.isCurrent(reading)
+                ? Optional.empty()
+                : Optional.of(notSent(CONFLICT, intent, visitor, "The console has no current data",
+                        "It acts only while heartbeats arrive and are decided on. The overview shows what is wrong.",
+                        intent.question(id)));
+    }
+
+    private Form fresh(Intent intent, String id, Typed typed, Reading reading) {
+        return new Form(intent, id, cluster.clusterId(), reading.at(), Questions.seen(intent, reading.overview()), typed);
+    }
+
+    private Response question(
+            int status, Form form, Visitor visitor, Reading reading, List<String> first, Map<String, String> errors) {
+        String person = names.of(visitor);
+        Question question = Questions.about(form.intent(), reading, person).masked(mask(form.intent(), reading));
+        List<String> notices = new ArrayList<>(first);
+        notices.addAll(new AttentionQuestions(reading.overview().state(), form.intent().subject()).others(person));
+        return Response.html(question.isPossible() ? status : CONFLICT, Templates.render("act/question.jte", Map.of(
+                "frame", new Frame(cluster.name(), question.title(), visitor),
+                "page", QuestionPage.of(question, notices, form, errors))));
+    }
+
+    private Response notSent(int status, Intent intent, Visitor visitor, String title, String reason, String again) {
+        return show(status, new AnswerPage(title, "bad", List.of(reason, "Nothing was sent now."), false, again), intent, visitor);
+    }
+
+    private Response show(int status, AnswerPage page, Intent intent, Visitor visitor) {
+        Response.Content html = Response.html(status, Templates.render("act/answer.jte", Map.of(
+                "frame", new Frame(cluster.name(), page.title(), visitor),
+                "page", page,
+                "asked", intent.toString(),
+                "subject", intent.subject().toString(),
+                "back", intent.page())));
+        // A longer wait leaves time to read the page and to reach its links by keyboard.
+        String seconds = page.tone().isEmpty() ? "1" : "10";
+        return page.waits() ? new Response.Content(status, html.type(), html.body(), Map.of("Refresh", seconds)) : html;
+    }
+}

@@ -1,0 +1,33 @@
+package dev.holdfast.console.act;
+
+import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
+import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Input;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.schemas.TopicCatalogue;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the decision maker would decide on a request now. A question is built from it, so it repeats no rule. */
+record DryRun(ClusterState after, List<Event> events) {
+
+    static DryRun of(ClusterState state, OperatorCommand.Request request) {
+        OperatorCommand command = new OperatorCommand("dry run", "console", "", Instant.EPOCH, request);
+        Position nowhere = new Position(TopicCatalogue.OPERATOR_COMMANDS.name(), 0);
+        DecisionMaker.Outcome outcome = DecisionMaker.decide(state, new Input(nowhere, false, request.target(), command));
+        return new DryRun(outcome.state(), outcome.decisions().stream().map(Decision::event).toList());
+    }
+
+    CommandAnswered answer() {
+        return events(CommandAnswered.class).findFirst().orElseThrow();
+    }
+
+    <E extends Event> Stream<E> events(Class<E> kind) {
+        return events.stream().filter(kind::isInstance).map(kind::cast);
+    }
+}
