@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         name = "off",
         description = {
             "Turn alerts off.",
-            "The nodes keep their alerts.yaml and stop calling the dead man's switch. 'alerts set' turns alerts on again.",
+            "The nodes keep their alerts.yaml and stop calling the dead man's switch. 'alerts set' undoes this.",
         },
         footerHeading = "%nExamples:%n",
         footer = "  ./holdfast alerts off")

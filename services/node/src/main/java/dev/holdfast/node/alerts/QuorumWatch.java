@@ -96,7 +96,7 @@ final class QuorumWatch {
         String text = isOver
                 ? "Node %s has a quorum again since %s. It lost the quorum at %s."
                         .formatted(node, now.minus(loss.well()).truncatedTo(ChronoUnit.SECONDS), since)
-                : "Node %s has had no quorum since %s. %s\nCheck the power and the network of all nodes. Then run: holdfast doctor"
+                : "Node %s has had no quorum since %s. %s\nCheck power and network, then run: holdfast doctor"
                         .formatted(node, since, cause(look));
         String id = "no-quorum-" + node + "-" + since.getEpochSecond() + (isOver ? "-over" : "");
         String headline = "Node " + node + (isOver ? " has a quorum again" : " has no quorum");
@@ -107,7 +107,7 @@ final class QuorumWatch {
     private static String cause(Look look) {
         return look.lease
                 ? "It holds its lease, but the cluster makes no decisions. No guest can fail over."
-                : "It holds no lease, so no guest runs on it. If the other nodes have no quorum either, all guests are down.";
+                : "It holds no lease, so it runs no guest. If the others have no quorum either, all guests are down.";
     }
 
     private synchronized void sent(Alert alert, Outcome outcome) {

@@ -25,8 +25,8 @@ public record ReceiversFile(NodeFolder node) {
     public static final String NAME = "alerts.yaml";
 
     /**
-     * By node, the files of the nodes that run from this folder. In a cluster of machines a node that never started here
-     * does not: its folder was copied to its machine.
+     * By node, the files of the nodes that run from this folder. In a cluster of machines a node that never started
+     * here does not: its folder was copied to its machine.
      */
     public static Map<String, ReceiversFile> onThisMachine(ClusterConfig config, ClusterFolder folder) {
         Map<String, ReceiversFile> files = new LinkedHashMap<>();

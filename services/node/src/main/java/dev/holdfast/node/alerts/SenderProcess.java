@@ -87,7 +87,7 @@ final class SenderProcess implements Sender {
                 String.valueOf(limit.toMillis()));
     }
 
-    /** A supervisor of an older release starts the node with the jars that it knew, and those for mail are not among them. */
+    /** A supervisor of an older release starts the node with the jars that it knew: none for mail. */
     private static String jarsBesideThis() throws URISyntaxException {
         Path code = Path.of(SenderProcess.class
                 .getProtectionDomain()

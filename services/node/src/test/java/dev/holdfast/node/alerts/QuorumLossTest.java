@@ -19,22 +19,22 @@ class QuorumLossTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            all is well                    | well:3600                                     | ''
-            a failover of the log          | lost:115 well:3600                            | ''
-            lost for good                  | lost:3600                                     | TROUBLE@120
-            lost and back                  | lost:200 well:3600                            | TROUBLE@120 OVER@800
-            short losses do not add up     | lost:100 well:30 lost:100 well:30             | ''
-            a moment of quorum is none     | lost:100 well:25 lost:100                     | TROUBLE@145
-            flapping is one trouble        | lost:200 well:595 lost:200 well:600           | TROUBLE@120 OVER@1595
-            a second trouble               | lost:120 well:600 lost:120                    | TROUBLE@120 OVER@720 TROUBLE@840
-            silenced                       | silenced:3600 well:3600                       | ''
-            still lost after the silence   | silenced:600 lost:60                          | TROUBLE@605
-            a planned stop and slow start  | well:60 stop:0 lost:595 well:60               | ''
-            the start after it fails       | well:60 stop:0 lost:3600                      | TROUBLE@660
-            the usual limit is back        | stop:0 lost:60 well:30 lost:120               | TROUBLE@210
-            a stop repeats nothing         | lost:120 stop:0 lost:3600                     | TROUBLE@120
-            no receiver is reached at once | unreachable:300 lost:60                       | TROUBLE@305
-            nor before it is over          | unreachable:300 well:600                      | OVER@900
+            all is well                    | well:3600                           | ''
+            a failover of the log          | lost:115 well:3600                  | ''
+            lost for good                  | lost:3600                           | TROUBLE@120
+            lost and back                  | lost:200 well:3600                  | TROUBLE@120 OVER@800
+            short losses do not add up     | lost:100 well:30 lost:100 well:30   | ''
+            a moment of quorum is none     | lost:100 well:25 lost:100           | TROUBLE@145
+            flapping is one trouble        | lost:200 well:595 lost:200 well:600 | TROUBLE@120 OVER@1595
+            a second trouble               | lost:120 well:600 lost:120          | TROUBLE@120 OVER@720 TROUBLE@840
+            silenced                       | silenced:3600 well:3600             | ''
+            still lost after the silence   | silenced:600 lost:60                | TROUBLE@605
+            a planned stop and slow start  | well:60 stop:0 lost:595 well:60     | ''
+            the start after it fails       | well:60 stop:0 lost:3600            | TROUBLE@660
+            the usual limit is back        | stop:0 lost:60 well:30 lost:120     | TROUBLE@210
+            a stop repeats nothing         | lost:120 stop:0 lost:3600           | TROUBLE@120
+            no receiver is reached at once | unreachable:300 lost:60             | TROUBLE@305
+            nor before it is over          | unreachable:300 well:600            | OVER@900
             """)
     void aVoterReportsOnceAndOnceWhenItIsOver(String name, String story, String expected) {
         QuorumLoss loss = QuorumLoss.NONE;
