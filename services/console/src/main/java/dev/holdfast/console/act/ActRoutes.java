@@ -9,6 +9,7 @@ import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.page.Frame;
+import dev.holdfast.console.page.Secrets;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;

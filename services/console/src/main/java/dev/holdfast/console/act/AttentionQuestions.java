@@ -1,5 +1,6 @@
 package dev.holdfast.console.act;
 
+import dev.holdfast.console.page.Secrets;
 import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Subject;

@@ -1,5 +1,6 @@
 package dev.holdfast.console.act;
 
+import dev.holdfast.console.page.Secrets;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.PlainReason;
