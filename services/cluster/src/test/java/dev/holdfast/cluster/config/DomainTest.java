@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DomainTest {
 
     private static final ClusterConfig PLAIN = new ClusterConfig(
-            "clinic", "AAAAAAAAAAAAAAAAAAAAAA", new Addresses(Map.of("a", "10.77.0.1", "b", "10.77.0.2", "c", "10.77.0.3")),
+            "clinic", "AAAAAAAAAAAAAAAAAAAAAA",
+            new Addresses(Map.of("a", "10.77.0.1", "b", "10.77.0.2", "c", "10.77.0.3")),
             List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty());
     private static final ClusterConfig WEST = PLAIN.inDomain(Optional.of("clinic-west"));
 

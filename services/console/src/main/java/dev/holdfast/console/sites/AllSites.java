@@ -55,7 +55,8 @@ public record AllSites(List<SiteRow> rows) {
         if (found.size() > MOST_NAMED) {
             parts.add(found.size() + " sites " + several + ".");
         } else if (!found.isEmpty()) {
-            String others = found.stream().limit(found.size() - 1L).map(SiteRow::label).collect(Collectors.joining(", "));
+            String others =
+                    found.stream().limit(found.size() - 1L).map(SiteRow::label).collect(Collectors.joining(", "));
             String label = found.getLast().label();
             parts.add(others.isEmpty() ? label + " " + one + "." : others + " and " + label + " " + several + ".");
         }
@@ -63,7 +64,8 @@ public record AllSites(List<SiteRow> rows) {
 
     public String detail() {
         long well = rows.stream().filter(row -> row.state() == SiteState.WELL).count();
-        String count = well + " of " + rows.size() + (rows.size() == 1 ? " site" : " sites") + (well == 1 ? " is" : " are");
+        String count =
+                well + " of " + rows.size() + (rows.size() == 1 ? " site" : " sites") + (well == 1 ? " is" : " are");
         return (worst() == SiteState.WELL ? "" : count + " well. ")
                 + "This page only reads. To act, open the console of a site.";
     }

@@ -45,7 +45,8 @@ final class SiteMain {
             } catch (Failure unusable) {
                 return Summary.unknown(unusable.getMessage());
             }
-            live = LiveCluster.follow(config, () -> ClusterAccess.to(read(), new ClusterFolder(clusterYaml.getParent())));
+            live = LiveCluster.follow(
+                    config, () -> ClusterAccess.to(read(), new ClusterFolder(clusterYaml.getParent())));
         }
         return Summary.of(config, live.now());
     }

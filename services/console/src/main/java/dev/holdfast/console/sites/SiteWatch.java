@@ -64,7 +64,8 @@ final class SiteWatch {
         Duration unanswered = Duration.ofNanos(now - newestAt);
         if (newest.problem().isEmpty() && newest.age() != null
                 && newest.age().plus(unanswered).compareTo(NOT_REACHED_AFTER) < 0) {
-            return row(newest, newest.facts().state(), newest.facts().sentence(), "", newest.age().plus(unanswered), wall);
+            return row(
+                    newest, newest.facts().state(), newest.facts().sentence(), "", newest.age().plus(unanswered), wall);
         }
         Duration watched = Duration.ofNanos(now - begun);
         if (last == null && newest.problem().equals(Reading.STARTING) && watched.compareTo(STARTS_WITHIN) < 0) {
@@ -84,9 +85,11 @@ final class SiteWatch {
         return newest.problem().isEmpty() ? "No new data arrives." : newest.problem();
     }
 
-    private SiteRow row(Summary shown, SiteState state, String status, String reason, Duration age, ZonedDateTime wall) {
+    private SiteRow row(
+            Summary shown, SiteState state, String status, String reason, Duration age, ZonedDateTime wall) {
         ZoneId zone = Objects.requireNonNullElse(site.zone(), wall.getZone());
-        return new SiteRow(number, site.label(), Objects.toString(site.console(), null), shown.name(), shown.clusterId(),
-                state, status, reason, shown.facts(), age, wall.withZoneSameInstant(zone).format(LOCAL));
+        return new SiteRow(number, site.label(), Objects.toString(site.console(), null), shown.name(),
+                shown.clusterId(), state, status, reason, shown.facts(), age,
+                wall.withZoneSameInstant(zone).format(LOCAL));
     }
 }

@@ -104,7 +104,8 @@ public record Summary(String name, String clusterId, String problem, Duration ag
                     SiteState.valueOf(fields.get(5)), fields.get(6), fields.get(7), Integer.parseInt(fields.get(8)),
                     Integer.parseInt(fields.get(9)), Integer.parseInt(fields.get(10)),
                     Integer.parseInt(fields.get(11)), duration(fields.get(12)));
-            return Optional.of(new Summary(fields.get(1), fields.get(2), fields.get(3), duration(fields.get(4)), facts));
+            return Optional.of(
+                    new Summary(fields.get(1), fields.get(2), fields.get(3), duration(fields.get(4)), facts));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException foreign) {
             return Optional.empty();
         }

@@ -182,7 +182,8 @@ class LiveStateTest {
         follow();
         Position newest = new Position(NODE_HEARTBEATS.name(), offsets.get(NODE_HEARTBEATS));
         take(List.of(record(
-                AUDIT_JOURNAL, "", new JournalInput(1, JournalEntry.VERSION, newest, START, null, null, Map.of(), ""))));
+                AUDIT_JOURNAL, "",
+                new JournalInput(1, JournalEntry.VERSION, newest, START, null, null, Map.of(), ""))));
         beats(100);
 
         assertThat(live.now().overview().health().headline()).contains("Nothing was decided for 20 s");

@@ -21,7 +21,8 @@ class ClusterIdCheckTest {
     private final List<Failure> reported = new ArrayList<>();
     private final ClusterIdCheck check = new ClusterIdCheck(
             new ClusterConfig(
-                    "clinic", OWN, new Net("127.77"), List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty()),
+                    "clinic", OWN, new Net("127.77"), List.of("a", "b", "c"), "fast", Optional.empty(),
+                    Optional.empty()),
             reported::add);
 
     @Test
@@ -40,7 +41,8 @@ class ClusterIdCheckTest {
         check.onUpdate(new ClusterResource(OWN));
 
         assertThatThrownBy(() -> check.serialize("topic", null)).isInstanceOf(Failure.class);
-        assertThatThrownBy(() -> check.deserialize("topic", DATA)).hasMessageContainingAll("another cluster", OWN, OTHER);
+        assertThatThrownBy(() -> check.deserialize("topic", DATA))
+                .hasMessageContainingAll("another cluster", OWN, OTHER);
         assertThat(reported).hasSize(1);
     }
 }
