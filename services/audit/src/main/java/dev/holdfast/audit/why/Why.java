@@ -292,7 +292,7 @@ public final class Why {
             chain.add(decision);
             chain.addAll(untilWell(decision, guest.guest()));
         } else {
-            chain.add(decision);
+            chain.addAll(AlertChain.around(decision, all));
         }
         chain.sort(Comparator.comparing(Decision::sequence));
         return chain.stream().distinct().toList();

@@ -18,6 +18,6 @@ final class GuestAcceptLoss extends GuestChange {
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {
-        return operator.ask(new OperatorCommand.AcceptLoss(guest));
+        return operator.askAsThingsStand(new OperatorCommand.AcceptLoss(guest));
     }
 }

@@ -35,7 +35,7 @@ final class FenceConfirm extends Verb {
             throw Failure.failed(node + " has running processes on this host, so it is not off");
         }
         try (ClusterAccess access = access()) {
-            return Change.show(screen(), change.operator(access).ask(new OperatorCommand.ConfirmOff(node)));
+            return Change.show(screen(), change.operator(access).askAsThingsStand(new OperatorCommand.ConfirmOff(node)));
         }
     }
 }

@@ -2,9 +2,13 @@ package dev.holdfast.node.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.alert.Claim;
+import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.messaging.security.Role;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +35,27 @@ class RequesterTest {
             assertThat(new Requester.User("night", Role.OPERATE).refusal(body)).isPresent();
             assertThat(new Requester.User("day", Role.ADMINISTRATE).refusal(body)).isEmpty();
         });
+    }
+
+    @Test
+    void whoOperatesMayClaimTestAndSilenceButNotTurnAlertsOnOrOff() {
+        Requester night = new Requester.User("night", Role.OPERATE);
+        assertThat(List.of(
+                        new OperatorCommand.ClaimTrouble(Subject.CLUSTER, true), new OperatorCommand.ReleaseTrouble(Subject.CLUSTER),
+                        new OperatorCommand.TestAlert(null), new OperatorCommand.SilenceAlerts(Duration.ofHours(1))))
+                .allSatisfy(request -> assertThat(night.refusal(command(request))).isEmpty());
+        assertThat(night.refusal(command(new OperatorCommand.EnableAlerts(null)))).isPresent();
+        assertThat(night.refusal(command(new OperatorCommand.DisableAlerts()))).isPresent();
+    }
+
+    @Test
+    void theProvenNameIsAddedAndWhatWasSeenIsKept() {
+        Seen seen = new Seen("cluster-1", null, null);
+        OperatorCommand named = (OperatorCommand) new Requester.User("day", Role.ADMINISTRATE)
+                .named(new OperatorCommand("id", "root@a", "", Instant.EPOCH, new OperatorCommand.ConfirmOff("a"), seen))
+                .orElseThrow();
+        assertThat(named.seen()).isEqualTo(seen);
+        assertThat(Claim.personOf(named.who())).isEqualTo("day");
     }
 
     private static Optional<Record> command(OperatorCommand.Request request) {

@@ -3,6 +3,7 @@ package dev.holdfast.view.read;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.wire.Outcome;
 import dev.holdfast.cluster.wire.RequestClient;
+import dev.holdfast.core.decide.SeenRule;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.ClusterEvent.RecordRefused;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
@@ -15,6 +16,7 @@ import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.Seen;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.StateKey;
 import dev.holdfast.schemas.Topic;
@@ -68,9 +70,28 @@ public final class Operator {
      * @throws Failure if it cannot be written, or is not answered in time
      */
     public Answer ask(OperatorCommand.Request request) {
+        return ask(request, null);
+    }
+
+    /**
+     * Asks for what is right only as things stand now: it is refused if they have changed when the cluster reads it, which may
+     * be much later. Schemas of an older release leave that condition out.
+     */
+    public Answer askAsThingsStand(OperatorCommand.Request request) {
+        Optional<ClusterState> present =
+                new StateReader(access).read().map(PresentState::state).filter(state -> state.settings() != null);
+        return ask(request, present.map(state -> {
+            LastBeats beats = request instanceof OperatorCommand.NodeRequest ? LastBeats.read(access) : LastBeats.of(List.of());
+            return SeenRule.of(state, request, node -> beats.of(node).map(LastBeats.Beat::beat));
+        }).orElse(null));
+    }
+
+    private Answer ask(OperatorCommand.Request request, Seen seen) {
         String id = UUID.randomUUID().toString();
         try (Timeline events = Timeline.fromNow(access)) {
-            Position written = write(command(id, request));
+            Position written = write(record(
+                    TopicCatalogue.OPERATOR_COMMANDS, request.target(),
+                    new OperatorCommand(id, who, why, clock.instant(), request, seen)));
             return await(events, written, event -> toCommand(id, event));
         }
     }

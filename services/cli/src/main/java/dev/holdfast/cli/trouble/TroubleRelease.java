@@ -1,0 +1,19 @@
+package dev.holdfast.cli.trouble;
+
+import dev.holdfast.core.alert.Subject;
+import dev.holdfast.core.message.OperatorCommand;
+import picocli.CommandLine.Command;
+
+/** Ends one's own claim. */
+@Command(
+        name = "release",
+        description = "End your claim of a node, a guest or the cluster.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ./holdfast trouble release a")
+final class TroubleRelease extends TroubleChange {
+
+    @Override
+    OperatorCommand.Request requestFor(Subject about) {
+        return new OperatorCommand.ReleaseTrouble(about);
+    }
+}
