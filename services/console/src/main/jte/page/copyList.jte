@@ -9,7 +9,7 @@
 @param Address address
 <div id="copy-list">
   @if(rows.isEmpty())
-    <p class="empty">${situation.empty("No copies to show. Each copy of a guest's volume on another node would be here.")}</p>
+    <p class="empty">${situation.empty("No copies to show. Each guest's copies on other nodes would be here.")}</p>
   @else
     <table class="rows">
       <thead><tr>

@@ -13,6 +13,12 @@
     <p class="hint note">${row.note()}</p>
   @endif
 </td>
-<td class="n">@if(row.age() == null)–@else@template.page.age(age = row.age(), renewed = row.state().tone().equals("ok"))@endif</td>
+<td class="n">
+  @if(row.age() == null)
+    –
+  @else
+    @template.page.age(age = row.age(), renewed = row.state().tone().equals("ok"))
+  @endif
+</td>
 <td class="n wide">${DurationText.of(row.interval())}</td>
 </tr>

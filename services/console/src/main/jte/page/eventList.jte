@@ -11,12 +11,13 @@
 @param Address address
 <div id="event-list">
   @if(rows.isEmpty())
-    <p class="empty">${situation.empty("None among the newest events. Decisions and commands would be listed here.")}</p>
+    <p class="empty">${situation.empty("No recent events. Decisions and commands would be listed here.")}</p>
   @endif
   <ol class="events" id="event-rows">
     @for(EventRow row : rows)
       <li id="${row.id()}">
-        <time datetime="${row.at().toString()}">${Times.time(row.at())} ${Times.otherDay(row.at(), situation.at())}</time>
+        <time datetime="${row.at().toString()}">${Times.time(row.at())}
+          ${Times.otherDay(row.at(), situation.at())}</time>
         @if(row.decision() == null)
           <p class="note"><b>${row.subject()}</b>${row.text()}</p>
         @else
@@ -32,6 +33,7 @@
     @template.page.pager(paging = paging, address = address, what = "events")
     <p class="more dim">Older events: <code>${Wording.here("./holdfast events")}</code></p>
   @elseif(!rows.isEmpty())
-    <p class="more"><a id="all-events" href="${address.linkToList("/events", address.name(), Address.Show.ALL)}">More events</a></p>
+    <p class="more"><a id="all-events"
+      href="${address.linkToList("/events", address.name(), Address.Show.ALL)}">More events</a></p>
   @endif
 </div>

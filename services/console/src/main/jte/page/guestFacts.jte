@@ -14,7 +14,8 @@
   <dl class="facts">
     <dt>state</dt><dd class="state">@template.page.state(state = row.state())</dd>
     <dt>node</dt>
-    <dd>@if(row.node() == null)none@else<a class="target" href="${address.linkTo("/node", row.node())}">${row.node()}</a>@endif</dd>
+    <dd>@if(row.node() == null)none@else<a class="target"
+      href="${address.linkTo("/node", row.node())}">${row.node()}</a>@endif</dd>
     <dt>could lose</dt><dd>@template.page.loss(row = row)</dd>
     @template.page.facts(facts = facts)
   </dl>

@@ -31,8 +31,9 @@
       @template.page.pager(paging = paging, address = address, what = "guests")
     @else
       <p class="more">
+        !{String where = address.name() == null ? "" : " on " + address.name();}
         <a id="all-guests" href="${address.linkToList("/guests", address.name(), Address.Show.ALL)}">All
-          ${paging.total() == 1 ? "" : paging.total() + " "}guests${address.name() == null ? "" : " on " + address.name()}</a>
+          ${paging.total() == 1 ? "" : paging.total() + " "}guests${where}</a>
         <span class="dim">What needs you comes first.</span>
       </p>
     @endif

@@ -29,7 +29,9 @@
         @endif
         @if(!card.first().advice().isEmpty())
           <p class="note"><span class="dim">To do${card.guests().isEmpty() ? "" : " for each"}:</span>
-            @for(int i = 0; i < card.advice().size(); i++)@if(i % 2 == 0)${card.advice().get(i)}@else<code>${card.advice().get(i)}</code>@endif@endfor
+            !{List<String> parts = card.advice();}
+            ${parts.getFirst()}
+            @for(int i = 1; i < parts.size(); i += 2)<code>${parts.get(i)}</code>${parts.get(i + 1)}@endfor
           </p>
         @endif
         @template.page.claims(claims = card.claims())

@@ -76,13 +76,14 @@
       return;
     }
     // A closed "why?" keeps the answer that it has loaded.
-    if (isInUse(node) || node.matches('.events details')) return;
+    if (isInUse(node) || node.matches('.events details, noscript')) return;
     for (const name of node.getAttributeNames()) {
       if (!next.hasAttribute(name)) node.removeAttribute(name);
     }
     for (const { name, value } of next.attributes) {
       if (node.getAttribute(name) !== value) node.setAttribute(name, value);
     }
+    if (node.matches('input')) node.value = node.defaultValue;
     if (node.hasAttribute('data-age')) received.set(node, moment());
     morphChildren(node, next);
   }
@@ -136,6 +137,8 @@
 
   // The page's own age
 
+  const whenHeard = () => new Date(heard.wall).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'long' });
+
   function showTab() {
     const verdict = byId('verdict');
     if (!verdict) return;
@@ -154,9 +157,8 @@
     verdict.classList.add('unknown');
     Object.assign(verdict.dataset, { old: 'page', state: 'old', title: 'Not known' });
     write(byId('sentence'), loggedOut ? 'Not known: your session has ended.' : 'Not known: this page gets no updates.');
-    const time = new Date(heard.wall).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'long' });
     const detail = byId('detail');
-    write(detail, `Below is what the console last sent, on ${time}. Guests may have stopped or moved since. `
+    write(detail, `Below is what the console last sent, on ${whenHeard()}. Guests may have stopped or moved since. `
       + (loggedOut ? '' : 'The page keeps trying to reach the console.'));
     if (loggedOut) {
       detail?.append(Object.assign(document.createElement('a'), { href: '/login', id: 'login', text: 'Log in again' }));
@@ -242,7 +244,8 @@
 
   // An EventSource does not tell the status of a refusal.
   async function askWhyRefused() {
-    const answer = await fetch(url, { redirect: 'manual', signal: AbortSignal.timeout(OLD_AFTER_MS) }).catch(() => null);
+    const signal = AbortSignal.timeout(OLD_AFTER_MS);
+    const answer = await fetch(url, { redirect: 'manual', signal }).catch(() => null);
     answer?.body?.cancel();
     if (answer && (answer.type === 'opaqueredirect' || answer.status === 401 || answer.status === 403)) {
       loggedOut = lost = true;
@@ -262,6 +265,7 @@
   document.addEventListener('visibilitychange', shownOrHidden);
   window.addEventListener('pageshow', event => event.persisted && shownOrHidden());
   window.addEventListener('pagehide', disconnect);
+  window.addEventListener('beforeprint', () => write(byId('stamp'), `As of ${whenHeard()}`));
   setInterval(check, 200);
   setInterval(() => document.hidden || countAges(), 1000);
   showTab();

@@ -63,7 +63,8 @@ public record Address(Scope scope, String search, Show show, int page) {
     private static String text(Request request, String parameter) {
         String text = request.parameter(parameter).orElse("").strip();
         if (text.length() > LONGEST_TEXT) {
-            throw Failure.badInput(parameter + " has " + text.length() + " characters. Use at most " + LONGEST_TEXT + ".");
+            throw Failure.badInput(
+                    parameter + " has " + text.length() + " characters. Use at most " + LONGEST_TEXT + ".");
         }
         return text;
     }

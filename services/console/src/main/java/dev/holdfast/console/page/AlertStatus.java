@@ -5,6 +5,7 @@ import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.view.output.Wording;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,11 +23,13 @@ public record AlertStatus(String word, State state, List<String> notes) {
         AlertSilence silence = attention.silence();
         List<String> notes = new ArrayList<>();
         if (!attention.alertsOn()) {
-            notes.add("Nobody gets a message when something needs a person.");
+            notes.add(Wording.here("Nobody gets a message when something needs a person. "
+                    + "To change that, see './holdfast alerts --help'."));
         }
         if (silence != null) {
             notes.add("Silenced by " + Claim.personOf(silence.who()) + " until about "
-                    + Times.moment(silence.endsAbout(), situation.at()) + (silence.why().isBlank() ? "." : ": " + silence.why()));
+                    + Times.moment(silence.endsAbout(), situation.at())
+                    + (silence.why().isBlank() ? "." : ": " + silence.why()));
         }
         if (last != null) {
             notes.add("The last message was " + (last.sent() ? "sent" : "not sent") + " by node " + last.node()
@@ -44,9 +47,12 @@ public record AlertStatus(String word, State state, List<String> notes) {
         if (!attention.alertsOn()) {
             return new State("off", "off", "were off");
         }
-        if (attention.lastResult() != null && !attention.lastResult().sent()) {
+        // A message counts as sent if one receiver took it. The detail then names the other, which failed.
+        AlertResult last = attention.lastResult();
+        if (last != null && (!last.sent() || last.detail().contains(" failed"))) {
             return new State("bad", "failing", "were failing");
         }
-        return attention.silence() == null ? new State("ok", "on", "were on") : new State("warn", "silenced", "were silenced");
+        return attention.silence() == null
+                ? new State("ok", "on", "were on") : new State("warn", "silenced", "were silenced");
     }
 }

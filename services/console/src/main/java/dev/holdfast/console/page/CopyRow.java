@@ -15,7 +15,8 @@ import java.util.List;
  * @param age null if there is no copy, or its clock cannot be compared
  * @param note what went wrong; empty for nothing
  */
-public record CopyRow(String guest, String owner, String target, State state, Duration age, Duration interval, String note) {
+public record CopyRow(String guest, String owner, String target, State state, Duration age, Duration interval,
+        String note) {
 
     static List<CopyLine> lines(List<GuestState> guests, Situation situation) {
         return CopyLine.of(situation.overview(), guests, TransfersUnderWay.of(List.of()));

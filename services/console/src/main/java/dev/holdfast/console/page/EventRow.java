@@ -2,6 +2,7 @@ package dev.holdfast.console.page;
 
 import dev.holdfast.view.read.Occurrence;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
  * A decision or a command in a list.
@@ -14,7 +15,8 @@ public record EventRow(String id, Instant at, String subject, String text, Long 
 
     static EventRow of(Occurrence event, Situation situation) {
         String summary = situation.masked(event.summary(), event.entity());
-        String subject = summary.startsWith(event.entity() + " ") ? event.entity() : "";
+        boolean isNamed = Stream.of(" ", ":", "/").anyMatch(next -> summary.startsWith(event.entity() + next));
+        String subject = isNamed ? event.entity() : "";
         Long decision = event instanceof Occurrence.Decided decided ? decided.decision().sequence() : null;
         return new EventRow(
                 decision == null ? "command-" + event.offset() : "event-" + decision,

@@ -27,7 +27,8 @@ public record Fact(String name, String value) {
                 new Fact("copied", "every " + DurationText.of(copies.interval())
                         + (copies.hook() == null ? "" : ", with a freeze hook")),
                 new Fact("may lose", spec.maxDataLoss() == null ? "no limit" : DurationText.of(spec.maxDataLoss())),
-                new Fact("allowed on", spec.nodes().allowed().isEmpty() ? "any node" : String.join(", ", spec.nodes().allowed())),
+                new Fact("allowed on", spec.nodes().allowed().isEmpty()
+                        ? "any node" : String.join(", ", spec.nodes().allowed())),
                 new Fact("prefers", String.join(", ", spec.nodes().preferred())),
                 new Fact("runs as", spec.runAs() == null ? "" : spec.runAs().user()));
     }

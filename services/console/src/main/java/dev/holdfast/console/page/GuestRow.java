@@ -35,7 +35,8 @@ public record GuestRow(
         String node = GuestPlace.of(guest).node();
         List<Copy> copies = guest.replicas().entrySet().stream()
                 .filter(copy -> !copy.getKey().equals(node) && guest.spec().replication().isTarget(copy.getKey()))
-                .map(copy -> new Copy(copy.getKey(), overview.age(copy.getValue()).map(situation::counted).orElse(null)))
+                .map(copy -> new Copy(
+                        copy.getKey(), overview.age(copy.getValue()).map(situation::counted).orElse(null)))
                 .toList();
         LastOutages.Outage outage = overview.lastOutages().get(guest.name());
         return new GuestRow(
@@ -46,7 +47,8 @@ public record GuestRow(
                 copies,
                 copyTrouble(guest, situation),
                 overview.recoveryPoint(guest).map(situation::counted).orElse(null),
-                outage == null ? "" : Times.age(Objects.requireNonNullElse(outage.silent(), outage.recovered().outage())));
+                outage == null
+                        ? "" : Times.age(Objects.requireNonNullElse(outage.silent(), outage.recovered().outage())));
     }
 
     /** Only its own node probes a guest, and a silent node reports nothing. */

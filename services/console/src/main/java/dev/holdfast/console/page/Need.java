@@ -65,7 +65,8 @@ record Need(List<Finding> findings) {
     /** What is wrong, without a full stop. */
     String title() {
         return isOfMany()
-                ? VERB.matcher(about(first(), findings.size() + " guests")).replaceAll(verb -> PLURALS.get(verb.group()))
+                ? VERB.matcher(about(first(), findings.size() + " guests"))
+                        .replaceAll(verb -> PLURALS.get(verb.group()))
                 : what(first());
     }
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param guests how many are bound to it
  * @param pool null if it has none, or its use is not known
  */
-public record NodeRow(String name, State state, boolean live, String notes, Duration heartbeat, long guests, PoolHealth pool) {
+public record NodeRow(String name, State state, boolean live, String notes, Duration heartbeat, long guests,
+        PoolHealth pool) {
 
     static NodeRow of(NodeState node, Situation situation) {
         Overview overview = situation.overview();
@@ -32,7 +33,8 @@ public record NodeRow(String name, State state, boolean live, String notes, Dura
                 node.name(),
                 state(node).in(situation),
                 node.isLive(),
-                Stream.of(votes ? null : "no voter", node.whyNoGuests()).filter(Objects::nonNull).collect(Collectors.joining(", ")),
+                Stream.of(votes ? null : "no voter", node.whyNoGuests()).filter(Objects::nonNull)
+                        .collect(Collectors.joining(", ")),
                 heartbeat.map(situation::counted).orElse(null),
                 overview.guests().stream().filter(guest -> node.name().equals(GuestPlace.of(guest).node())).count(),
                 pool == null || pool.sizeBytes() == 0 ? null : pool);

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 public final class Part {
 
     private static final Pattern AGE = Pattern.compile("<span class=\"age\"[^>]*>[^<]*</span>");
-    private static final Pattern DURATION = Pattern.compile("\\b\\d[\\d.]* (?:ms|s|m|h)\\b");
+    private static final Pattern DURATION = Pattern.compile("\\b\\d[\\d.]* (?:ms|s|m|min|h)\\b");
 
     private final String id;
     private final String html;

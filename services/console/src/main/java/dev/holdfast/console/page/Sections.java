@@ -108,7 +108,8 @@ final class Sections {
         GuestState guest = situation.state().guests().get(address.name());
         return guest == null
                 ? part("subject", "missing")
-                : part("subject", "guestFacts", "row", GuestRow.of(guest, situation), "facts", Fact.of(guest, situation),
+                : part("subject", "guestFacts", "row", GuestRow.of(guest, situation),
+                        "facts", Fact.of(guest, situation),
                         "claims", situation.claims(Set.of(Subject.guest(guest.name()))),
                         "buttons", buttons.forGuest(guest.name())).withAgesInText();
     }

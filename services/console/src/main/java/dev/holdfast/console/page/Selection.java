@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.state.GuestState;
@@ -38,7 +39,8 @@ record Selection(Address address, Situation situation) {
     private Optional<String> searchedNode() {
         return address.search().isEmpty() || situation.state().guests().containsKey(address.search())
                 ? Optional.empty()
-                : situation.overview().nodes().stream().map(NodeState::name).filter(address.search()::equalsIgnoreCase).findFirst();
+                : situation.overview().nodes().stream().map(NodeState::name).filter(address.search()::equalsIgnoreCase)
+                        .findFirst();
     }
 
     private boolean isShown(GuestState guest) {
@@ -55,7 +57,7 @@ record Selection(Address address, Situation situation) {
         return findings.isEmpty() ? 2 : findings.getFirst().fails() ? 0 : 1;
     }
 
-    /** Newest first. */
+    /** Newest first. Routine decisions are only on the page of events. */
     List<Occurrence> events() {
         String search = address.search();
         String guest = address.path().equals("/guest") ? address.name()
@@ -64,10 +66,17 @@ record Selection(Address address, Situation situation) {
         Predicate<Occurrence> wanted = new EventFilter(guest, node, Instant.MIN);
         if (guest == null && node == null && !search.isEmpty()) {
             // A search in the text as it is stored would tell a secret letter by letter.
-            wanted = event -> address.finds(event.summary())
+            wanted = event -> address.finds(Times.inSeconds(event.summary()))
                     && address.finds(situation.masked(event.summary(), event.entity()));
         }
-        return situation.reading().events().stream().filter(wanted).toList();
+        return situation.reading().events().stream()
+                .filter(event -> address.isList() || isNews(event))
+                .filter(wanted)
+                .toList();
+    }
+
+    private static boolean isNews(Occurrence event) {
+        return !(event instanceof Occurrence.Decided decided) || Lanes.isNews(decided.decision().event());
     }
 
     /** The worst first. */

@@ -55,7 +55,8 @@ final class Since {
                     NodeEvent.MaintenanceBegun _, NodeEvent.NodeShuttingDown _ -> Finding.Area.NODE;
             case NodeEvent.NodeJoined _ -> Finding.Area.GUARD;
             case NodeEvent.PoolChanged _ -> Finding.Area.POOL;
-            case GuestEvent.GuestErrored _, GuestEvent.GuestWaiting _, GuestEvent.GuestUnanswering _ -> Finding.Area.GUEST;
+            case GuestEvent.GuestErrored _, GuestEvent.GuestWaiting _,
+                    GuestEvent.GuestUnanswering _ -> Finding.Area.GUEST;
             case GuestEvent.ReplicationPaused _ -> Finding.Area.COPIES;
             case ClusterEvent.ClusterFrozen _, ClusterEvent.DecisionsSuspended _, ClusterEvent.ColdStartNoticed _ ->
                 Finding.Area.MAJORITY;

@@ -75,7 +75,8 @@ public final class Situation {
             return Old.PROBLEM;
         }
         ClusterSettings settings = overview.state().settings();
-        return settings != null && overview.undecided().compareTo(settings.timing().lease()) >= 0 ? Old.DECISIONS : null;
+        return settings != null && overview.undecided().compareTo(settings.timing().lease()) >= 0
+                ? Old.DECISIONS : null;
     }
 
     public Instant at() {
@@ -157,8 +158,8 @@ public final class Situation {
         return logAge() == null ? age : age.plus(logAge());
     }
 
-    /** Free text without secrets; empty for null. */
+    /** Free text without secrets, and with durations that people can read; empty for null. */
     String masked(String text, String subject) {
-        return Secrets.masked(text, state().guests().get(subject));
+        return Times.inSeconds(Secrets.masked(text, state().guests().get(subject)));
     }
 }

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Times and ages as pages write them. Times of day are in the console's zone. */
 public final class Times {
@@ -15,6 +16,8 @@ public final class Times {
     private static final DateTimeFormatter DAY = format("d MMM");
     private static final DateTimeFormatter ZONE = format("z");
     private static final DateTimeFormatter WHOLE = format("d MMM uuuu, HH:mm:ss z");
+
+    private static final Pattern MILLIS = Pattern.compile("(?<![\\w.])(\\d{4,15}) ms\\b");
 
     private Times() {}
 
@@ -45,6 +48,13 @@ public final class Times {
     /** {@code 18 Dec 2026, 03:12:31 UTC}. */
     public static String whole(Instant at) {
         return WHOLE.format(at);
+    }
+
+    /** The text with {@code 12.1 s} for {@code 12148 ms}: stored sentences count in milliseconds. */
+    static String inSeconds(String text) {
+        return MILLIS.matcher(text).replaceAll(found -> Span.of(Duration.ofMillis(Long.parseLong(found.group(1))))
+                .replace(" m", " min")
+                .replace(".0 s", " s"));
     }
 
     /** {@code 0.4 s}, {@code 14 s}, {@code 6 h 28 min}: as {@code console.js} goes on counting it. */

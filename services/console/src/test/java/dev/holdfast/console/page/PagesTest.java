@@ -58,7 +58,7 @@ class PagesTest {
     void aTroubleHasItsTimeItsAdviceAndButtonsForThoseWhoMayAct() {
         Site site = new Site(SampleReadings.guestWaits());
 
-        assertThat(site.page("/")).contains("holdfast why billing</code>", "href=\"/act?");
+        assertThat(site.page("/")).contains("maxDataLoss 1 s;", "holdfast why billing</code>", "href=\"/act?");
         assertThat(Site.text(site.page("/"))).containsPattern("Node a is fenced .* since [\\d:]+ \\S+ , for 3[67] s");
         assertThat(site.as(Role.LOOK).everything()).noneMatch(answer -> answer.contains("href=\"/act"));
     }
@@ -69,7 +69,8 @@ class PagesTest {
         Claim claim = new Claim(Subject.node("a"), "dayshift", "new power supply", waits.at(), Duration.ZERO, null);
         Site site = new Site(SampleReadings.with(waits, Attention.NONE.withClaims(List.of(claim))));
 
-        assertThat(Site.text(site.page("/"))).containsPattern("Node a is fenced .* dayshift is on it since .*: new power supply");
+        assertThat(Site.text(site.page("/")))
+                .containsPattern("Node a is fenced .* dayshift is on it since .*: new power supply");
         assertThat(site.page("/guest", "name", "billing")).doesNotContain("dayshift");
     }
 
@@ -77,13 +78,16 @@ class PagesTest {
     void alertsAreOffOnSilencedOrFailing() {
         Reading well = SampleReadings.well();
         Attention on = Attention.NONE.withSettle(Attention.DEFAULT_SETTLE);
-        Attention silenced = on.withSilence(new AlertSilence("dayshift", "", well.at(), Duration.ofHours(1), Duration.ZERO));
-        Attention failing = silenced.withLastResult(new AlertResult("1", null, "test", "b", false, "refused", null, null));
+        Attention silenced =
+                on.withSilence(new AlertSilence("dayshift", "", well.at(), Duration.ofHours(1), Duration.ZERO));
+        Attention failing =
+                silenced.withLastResult(new AlertResult("1", null, "test", "b", false, "refused", null, null));
+        Attention half = on.withLastResult(new AlertResult("2", null, "test", "b", true, "webhook failed", null, null));
 
-        assertThat(Stream.of(Attention.NONE, on, silenced, failing)
+        assertThat(Stream.of(Attention.NONE, on, silenced, failing, half)
                         .map(attention -> new Site(SampleReadings.with(well, attention)).page("/"))
                         .flatMap(page -> Site.all("data-alerts=\"(\\w+)\"", page).stream()))
-                .containsExactly("off", "on", "silenced", "failing");
+                .containsExactly("off", "on", "silenced", "failing", "failing");
     }
 
     @Test
@@ -105,7 +109,8 @@ class PagesTest {
 
     @Test
     void aLogThatPausesIsNotWellEvenBeforeItIsOld() {
-        String page = new Site(SampleReadings.aged(SampleReadings.well(), Duration.ofSeconds(3), Duration.ZERO)).page("/");
+        String page = new Site(SampleReadings.aged(SampleReadings.well(), Duration.ofSeconds(3), Duration.ZERO))
+                .page("/");
 
         assertThat(page).contains("No heartbeat for 3 s").doesNotContain("All is well", "data-old");
     }
@@ -142,7 +147,8 @@ class PagesTest {
     void noSecretIsShownEvenIfAnErrorRepeatsIt() {
         Site site = new Site(failing("bad licence " + SampleReadings.SECRET + ", password=unlisted"));
 
-        assertThat(site.everything()).noneMatch(answer -> answer.contains(SampleReadings.SECRET) || answer.contains("unlisted"));
+        assertThat(site.everything())
+                .noneMatch(answer -> answer.contains(SampleReadings.SECRET) || answer.contains("unlisted"));
         assertThat(site.page("/guest", "name", "billing")).contains("LICENCE", "bad licence (masked)");
         assertThat(site.page("/events", "q", "bad licence")).contains("id=\"event-999\"");
         assertThat(site.page("/events", "q", "licence marked")).doesNotContain("id=\"event-999\"");

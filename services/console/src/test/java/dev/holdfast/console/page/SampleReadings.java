@@ -90,7 +90,8 @@ public final class SampleReadings {
         Overview was = reading.overview();
         return new Reading(
                 reading.at().plus(age),
-                new Overview(was.state(), was.beats(), age, undecided, was.lastOutages(), was.lastFailures(), was.reported()),
+                new Overview(was.state(), was.beats(), age, undecided, was.lastOutages(), was.lastFailures(),
+                        was.reported()),
                 reading.events(),
                 "");
     }
@@ -102,7 +103,8 @@ public final class SampleReadings {
         Map<String, GuestState> guests = new TreeMap<>();
         IntStream.rangeClosed(1, 500).mapToObj("guest-%03d"::formatted).forEach(name -> guests.put(name, new GuestState(
                 name, spec(name), like.requested(), false, like.phase(), like.runners(), like.discharged(),
-                like.lastWriter(), like.replicas(), like.liveCopies(), like.promotedFrom(), like.asideAsked(), like.move(),
+                like.lastWriter(), like.replicas(), like.liveCopies(), like.promotedFrom(), like.asideAsked(),
+                like.move(),
                 like.finalSnapshot(), 0, like.attempts(), like.outage(), like.waiting(), false, like.replication())));
         return withState(reading, ClusterView.of(state).with(Progress.of(state), state.nodes(), guests));
     }
@@ -111,13 +113,14 @@ public final class SampleReadings {
     public static Reading with(Reading reading, Attention attention) {
         ClusterState state = reading.overview().state();
         ClusterView view = new ClusterView(
-                state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(), state.answered(),
-                attention);
+                state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),
+                state.answered(), attention);
         return withState(reading, view.with(Progress.of(state), state.nodes(), state.guests()));
     }
 
     private static Reading withState(Reading reading, ClusterState state) {
-        return new Reading(reading.at(), new Overview(state, reading.overview().beats(), Map.of()), reading.events(), "");
+        return new Reading(reading.at(), new Overview(state, reading.overview().beats(), Map.of()), reading.events(),
+                "");
     }
 
     /** A person of that role, called nightshift, who cannot connect. */

@@ -78,7 +78,8 @@ final class Site {
 
     /** What a person reads while the page gets its updates. */
     static String text(String html) {
-        return html.replaceAll("<span class=\"was\">[^<]*</span>", "").replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
+        return html.replaceAll("<span class=\"was\">[^<]*</span>", "").replaceAll("<[^>]*>", " ")
+                .replaceAll("\\s+", " ");
     }
 
     /** The first group of every match. */

@@ -66,7 +66,8 @@ class UpdatesTest {
         assertThat(names(feed.next())).containsExactly("tick");
 
         site.becomes(SampleReadings.nodeSilent());
-        assertThat(names(feed.next())).contains("verdict", "needs", "row-node-a").doesNotContain("node-list", "row-node-b");
+        assertThat(names(feed.next())).contains("verdict", "needs", "row-node-a")
+                .doesNotContain("node-list", "row-node-b");
     }
 
     private List<String> at(long millis, Part... rows) {
@@ -76,12 +77,15 @@ class UpdatesTest {
     }
 
     private static Part row(String id, String state, int age) {
-        return new Part(id, "<li id=\"%s\">%s <span class=\"age\" data-age=\"%d\">%<d s</span></li>".formatted(id, state, age));
+        return new Part(id,
+                "<li id=\"%s\">%s <span class=\"age\" data-age=\"%d\">%<d s</span></li>".formatted(id, state, age));
     }
 
     private static List<String> names(List<Response.Event> events) {
         return events.stream()
-                .map(event -> event.name().equals("tick") ? "tick" : Site.all("id=\"([^\"]+)\"", event.data()).getFirst())
+                .map(event -> event.name().equals("tick")
+                        ? "tick"
+                        : Site.all("id=\"([^\"]+)\"", event.data()).getFirst())
                 .toList();
     }
 }
