@@ -21,7 +21,7 @@
             @for(String guest : card.guests().subList(0, Math.min(6, card.guests().size())))
               <a class="copy" href="${address.linkTo("/guest", guest)}">${guest}</a>
             @endfor
-            <a href="${address.linkToList("/guests", "", Address.Show.TROUBLE)}">All guests in trouble</a>
+            <a class="copy" href="${address.linkToList("/guests", "", Address.Show.TROUBLE)}">All guests in trouble</a>
           </p>
         @endif
         @if(!card.why().isEmpty())
