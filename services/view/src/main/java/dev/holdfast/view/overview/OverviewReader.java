@@ -38,7 +38,6 @@ public final class OverviewReader {
     /** @param withOutages whether to look up how long guests were away, which takes several reads of the log */
     public static Overview read(ClusterAccess access, boolean withOutages) {
         try (BeatTail beats = BeatTail.open(access)) {
-            PresentState present = present(access);
             LastOutages outages = new LastOutages();
             LastFailures failures = new LastFailures();
             try (Timeline timeline = Timeline.fromLast(access, EVENTS)) {
@@ -51,6 +50,8 @@ public final class OverviewReader {
             }
             Map<String, LastOutages.Outage> last = withOutages ? outages.read(access) : Map.of();
             long decided = JournalEnd.newestBeat(access);
+            // Just before the heartbeats: what lies between the two readings counts as age of every copy.
+            PresentState present = present(access);
             // Last, so that the others' reading is time in which a heartbeat may come.
             Duration age = beats.age();
             Duration undecided = decided < 0 ? Duration.ZERO : beats.beats().since(decided);
