@@ -130,7 +130,14 @@
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
-      <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope></dependency>
+      <dependency>
+        <groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope>
+        <exclusions>
+          <!-- A second copy of Angus Mail, and JUnit 4. -->
+          <exclusion><groupId>org.eclipse.angus</groupId><artifactId>jakarta.mail</artifactId></exclusion>
+          <exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <!-- Only for axe.min.js, which the tests run in Chromium. -->
         <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe.version}</version><scope>test</scope>

@@ -24,13 +24,13 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The command line's tests read this journal too. -->
+        <!-- Other modules' tests read this journal, and use this browser. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/Outages.class</include></includes></configuration>
+            <configuration><includes><include>**/Outages.class</include><include>**/browser/*</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

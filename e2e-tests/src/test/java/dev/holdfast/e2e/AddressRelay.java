@@ -47,6 +47,14 @@ final class AddressRelay implements AutoCloseable {
         }
     }
 
+    /** Makes a port of one host answer at the address of another. */
+    static AddressRelay from(String address, String host, int port) throws IOException {
+        AddressRelay relay = new AddressRelay(new ServerSocket(port, 50, InetAddress.getByName(address)), () -> { }, port);
+        relay.follow(host, 0);
+        Thread.ofPlatform().daemon().name("relay-accept").start(relay::accept);
+        return relay;
+    }
+
     int port() {
         return server.getLocalPort();
     }

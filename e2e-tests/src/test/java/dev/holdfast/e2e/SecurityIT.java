@@ -43,6 +43,7 @@ import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
@@ -380,6 +381,41 @@ class SecurityIT {
         cluster.await("copies travel under the new one", CHECK,
                 () -> cluster.holdfast("replicate", "now", cluster.database()).code() == ExitCode.OK);
         cluster.proveNobodyFencedBut(replaced);
+    }
+
+    @Test
+    @Order(11)
+    void theConsoleShowsNothingWithoutALoginAndActsUnderTheProvenName() throws Exception {
+        Browser.orSkip();
+        String password = Files.readString(secrets.passwordOf(PERSON)).strip();
+        try (ConsoleProcess console = new ConsoleProcess(cluster.folder(), "--data", cluster.machines().data().toString());
+                Browser browser = Browser.start(elsewhere.resolve("browser"))) {
+            ConsolePage page = new ConsolePage(browser.newTab());
+            page.tab().open(console.url("/guest?name=" + cluster.database()));
+            page.fill("#name", PERSON);
+            assertThat(page.fetch("/stream", "")).startsWith("401");
+            page.fill("#password", "guessed");
+            page.use("form button");
+            assertThat(page.await("#notice")).containsIgnoringCase("password");
+            page.fill("#password", password);
+            page.use("form button");
+            page.await("#me", PERSON + " may operate");
+            page.await("#subject", cluster.database());
+
+            assertThat(page.fetch("/act", "method: 'POST', body: new URLSearchParams('do=stop&why=x&guest=" + cluster.database() + "')"))
+                    .startsWith("403");
+            page.tab().open(console.url("/act?do=silence"));
+            page.choose("input[name=choice]");
+            page.fill("#act-why", "from the console");
+            page.use("#act button");
+            page.await("#answer:not(:has(~ progress))");
+            assertThat(cluster.holdfast(ExitCode.OK, "events")).containsPattern(PERSON + " \\(proven.*from the console");
+
+            page.use("#logout button");
+            page.await("#password");
+            assertThat(page.fetch("/stream", "")).startsWith("401");
+            assertThat(page.fetch("/", "")).contains("Log in").doesNotContain(cluster.database());
+        }
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
+import dev.holdfast.view.browser.Browser;
+import dev.holdfast.view.browser.Tab;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.journal.Outages;
 import dev.holdfast.view.output.Span;
@@ -29,6 +31,7 @@ class ReceiptPageTest {
     private static Path folder;
 
     private static Browser browser;
+    private static Tab tab;
     private static List<Receipt> receipts;
 
     @BeforeAll
@@ -40,6 +43,7 @@ class ReceiptPageTest {
             receipts = Receipts.of(source.past());
         }
         browser = Browser.start(folder.resolve("browser"));
+        tab = browser.newTab();
     }
 
     @AfterAll
@@ -55,7 +59,7 @@ class ReceiptPageTest {
     }
 
     private static void show(String body) throws Exception {
-        browser.show(Files.writeString(folder.resolve("other.html"), "<!doctype html><title>x</title>" + body));
+        tab.show(Files.writeString(folder.resolve("other.html"), "<!doctype html><title>x</title>" + body));
     }
 
     @Test
@@ -63,47 +67,47 @@ class ReceiptPageTest {
         Receipt failover = receipts.getFirst();
         Path page = page(failover);
 
-        browser.print(page);
+        tab.print(page);
 
-        assertThat(browser.seen("h1")).isEqualTo("shop-db was away for " + Span.of(failover.silent()));
-        assertThat(browser.seen("#outage")).startsWith(Span.of(failover.silent()));
-        assertThat(browser.seen("#rpo")).startsWith(Span.of(failover.loss().window()));
-        assertThat(browser.seen("#rule")).contains("R6_SILENCE", "sent no heartbeat for longer than the limit");
-        assertThat(browser.seen("#evidence")).contains("needed", "17.000 s");
-        assertThat(browser.seen("#decisions"))
+        assertThat(tab.seen("h1")).isEqualTo("shop-db was away for " + Span.of(failover.silent()));
+        assertThat(tab.seen("#outage")).startsWith(Span.of(failover.silent()));
+        assertThat(tab.seen("#rpo")).startsWith(Span.of(failover.loss().window()));
+        assertThat(tab.seen("#rule")).contains("R6_SILENCE", "sent no heartbeat for longer than the limit");
+        assertThat(tab.seen("#evidence")).contains("needed", "17.000 s");
+        assertThat(tab.seen("#decisions"))
                 .contains(failover.decisions().stream().map(Line::hash).toArray(String[]::new));
-        assertThat(browser.seen("#decisions .hash")).isEqualTo(failover.decisions().getFirst().hash());
-        assertThat(browser.complaints()).isEmpty();
-        assertThat(browser.requested()).containsExactly(page.toUri().toString());
+        assertThat(tab.seen("#decisions .hash")).isEqualTo(failover.decisions().getFirst().hash());
+        assertThat(tab.complaints()).isEmpty();
+        assertThat(tab.requested()).containsExactly(page.toUri().toString());
 
-        browser.photograph(PICTURE, 1_123, 1);
+        tab.photograph(PICTURE, 1_123, 1);
         assertThat(PICTURE).isNotEmptyFile();
     }
 
     @Test
     void everyKindOfReceiptFitsTheWidthOfThePaper() throws Exception {
         for (Receipt receipt : receipts) {
-            browser.print(page(receipt));
+            tab.print(page(receipt));
 
-            assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(794);
-            assertThat(browser.seen("#outage")).isNotNull();
-            assertThat(browser.seen("#rule")).isNotNull();
-            assertThat(browser.seen(".bar")).isNotNull();
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(tab.evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(794);
+            assertThat(tab.seen("#outage")).isNotNull();
+            assertThat(tab.seen("#rule")).isNotNull();
+            assertThat(tab.seen(".bar")).isNotNull();
+            assertThat(tab.complaints()).isEmpty();
         }
     }
 
     @Test
     void whatWouldBeComplainedOfIsNoticed() throws Exception {
         show("<script>console.error('wrong')</script>");
-        assertThat(browser.complaints()).singleElement().asString().contains("wrong");
+        assertThat(tab.complaints()).singleElement().asString().contains("wrong");
 
         show("<script>throw new Error('thrown')</script>");
-        assertThat(browser.complaints()).anyMatch(complaint -> complaint.contains("thrown"));
+        assertThat(tab.complaints()).anyMatch(complaint -> complaint.contains("thrown"));
 
         show("<img src=\"missing.png\">");
-        assertThat(browser.complaints()).anyMatch(complaint -> complaint.contains("missing.png"));
-        assertThat(browser.requested()).hasSize(2);
+        assertThat(tab.complaints()).anyMatch(complaint -> complaint.contains("missing.png"));
+        assertThat(tab.requested()).hasSize(2);
     }
 
     @Test
@@ -111,9 +115,9 @@ class ReceiptPageTest {
         show("<p id=\"a\">seen</p><p id=\"b\" hidden>x</p><p id=\"c\" style=\"color:#fff;background:#fff\">x</p>"
                 + "<p id=\"d\" style=\"opacity:0\">x</p><p id=\"e\" style=\"position:absolute;left:-999px\">x</p>");
 
-        assertThat(browser.seen("#a")).isEqualTo("seen");
+        assertThat(tab.seen("#a")).isEqualTo("seen");
         for (String unseen : List.of("#b", "#c", "#d", "#e", "#f")) {
-            assertThat(browser.seen(unseen)).as(unseen).isNull();
+            assertThat(tab.seen(unseen)).as(unseen).isNull();
         }
     }
 }

@@ -1,12 +1,10 @@
-package dev.holdfast.cli.audit;
+package dev.holdfast.view.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpRequest;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,91 +17,55 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Assumptions;
 
-/** Chromium without a window, asked through its own protocol what a person would see. For one thread; to be closed. */
-final class Browser implements AutoCloseable {
+/** A tab of Chromium, asked through its own protocol what a person would see. For one thread. */
+public final class Tab {
 
-    private static final long PATIENCE_SECONDS = 60;
-    private static final Path PROGRAM = Path.of("/usr/bin/chromium");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Process process;
-    private final HttpClient http = HttpClient.newHttpClient();
+    /** The keys that tests press. */
+    public enum Key {
+        TAB("Tab", 9, ""),
+        ENTER("Enter", 13, "\r"),
+        SPACE(" ", 32, " "),
+        LEFT("ArrowLeft", 37, "");
+
+        private final String name;
+        private final int code;
+        private final String text;
+
+        Key(String name, int code, String text) {
+            this.name = name;
+            this.code = code;
+            this.text = text;
+        }
+    }
+
     private final WebSocket socket;
     private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
     private final List<String> complaints = new ArrayList<>();
     private final List<String> requested = new ArrayList<>();
     private int asked;
 
-    private Browser(Process process, Path folder) throws Exception {
-        this.process = process;
+    Tab(HttpClient http, URI target) throws Exception {
         this.socket = http.newWebSocketBuilder()
-                .buildAsync(URI.create(page(port(folder))), new Messages())
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .buildAsync(target, new Messages())
+                .get(Browser.PATIENCE_SECONDS, TimeUnit.SECONDS);
         for (String domain : List.of("Page", "Runtime", "Log", "Network")) {
             ask(domain + ".enable", Map.of());
         }
+        // It counts as visible, like a window of its own, also while another tab is in front.
+        ask("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
     }
 
-    /** Skips the test, with the reason and the remedy, where there is no Chromium. */
-    static void orSkip() {
-        Assumptions.assumeTrue(Files.isExecutable(PROGRAM),
-                "no Chromium here: no " + PROGRAM + "; infra/ci/prepare installs it (apt-get install chromium)");
-    }
-
-    /**
-     * Starts it.
-     *
-     * @param folder for all that it keeps
-     */
-    static Browser start(Path folder) throws Exception {
-        Process process = new ProcessBuilder(
-                        PROGRAM.toString(), "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage",
-                        "--no-first-run", "--disable-extensions", "--user-data-dir=" + folder, "--remote-debugging-port=0",
-                        "about:blank")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            return new Browser(process, folder);
-        } catch (Exception failed) {
-            end(process);
-            throw failed;
-        }
-    }
-
-    /** It says where it listens in a file, once it does. */
-    private int port(Path folder) throws Exception {
-        Path file = folder.resolve("DevToolsActivePort");
-        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS); System.nanoTime() < end;) {
-            if (Files.exists(file) && Files.readString(file).contains("\n")) {
-                return Integer.parseInt(Files.readAllLines(file).getFirst());
-            }
-            if (!process.isAlive()) {
-                throw new IOException("Chromium ended with " + process.exitValue());
-            }
-            Thread.sleep(50);
-        }
-        throw new IOException("Chromium does not say where it listens");
-    }
-
-    private String page(int port) throws Exception {
-        HttpRequest list = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/json/list")).build();
-        // It listens before it has opened its first page.
-        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS); System.nanoTime() < end;) {
-            for (JsonNode target : JSON.readTree(http.send(list, BodyHandlers.ofString()).body())) {
-                if (target.get("type").asText().equals("page")) {
-                    return target.get("webSocketDebuggerUrl").asText();
-                }
-            }
-            Thread.sleep(50);
-        }
-        throw new IOException("Chromium has no page");
+    /** Closes the tab. */
+    public void close() throws Exception {
+        ask("Page.close", Map.of());
+        socket.abort();
     }
 
     /** Shows a file as on A4, with the look it has in print. */
-    void print(Path file) throws Exception {
+    public void print(Path file) throws Exception {
         ask("Emulation.setDeviceMetricsOverride", Map.of(
                 "width", 794, "height", 1123, "deviceScaleFactor", 1, "mobile", false));
         ask("Emulation.setEmulatedMedia", Map.of("media", "print"));
@@ -111,27 +73,52 @@ final class Browser implements AutoCloseable {
     }
 
     /** Shows a file. */
-    void show(Path file) throws Exception {
+    public void show(Path file) throws Exception {
         complaints.clear();
         requested.clear();
-        ask("Page.navigate", Map.of("url", file.toUri().toString()));
-        await(message -> "Page.loadEventFired".equals(message.path("method").asText()));
+        open(file.toUri().toString());
         // What the page does right after it was loaded is heard before the answer to this.
         evaluate("new Promise(done => setTimeout(() => done(1), 100))");
     }
 
+    /** Goes to an address, and waits until it is loaded. */
+    public void open(String url) throws Exception {
+        ask("Page.navigate", Map.of("url", url));
+        await(message -> "Page.loadEventFired".equals(message.path("method").asText()));
+    }
+
+    /** Takes the size of a screen, and the choice between light and dark. */
+    public void resize(int width, int height, boolean dark) throws Exception {
+        ask("Emulation.setDeviceMetricsOverride", Map.of(
+                "width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        ask("Emulation.setEmulatedMedia", Map.of("features", List.of(
+                Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+    }
+
+    /** Presses and releases a key. */
+    public void press(Key key) throws Exception {
+        ask("Input.dispatchKeyEvent", Map.of(
+                "type", "keyDown", "key", key.name, "windowsVirtualKeyCode", key.code, "text", key.text));
+        ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key.name, "windowsVirtualKeyCode", key.code));
+    }
+
+    /** Types into what has the focus. */
+    public void type(String text) throws Exception {
+        ask("Input.insertText", Map.of("text", text));
+    }
+
     /** Errors on the console, exceptions, and whatever else the browser complains of. */
-    List<String> complaints() {
+    public List<String> complaints() {
         return complaints;
     }
 
     /** Everything the page wanted loaded, itself included. */
-    List<String> requested() {
+    public List<String> requested() {
         return requested;
     }
 
     /** The value of an expression of the page. */
-    JsonNode evaluate(String expression) throws Exception {
+    public JsonNode evaluate(String expression) throws Exception {
         JsonNode answer = ask("Runtime.evaluate", Map.of(
                 "expression", expression, "returnByValue", true, "awaitPromise", true));
         if (answer.has("exceptionDetails")) {
@@ -144,7 +131,7 @@ final class Browser implements AutoCloseable {
      * The text of an element as a person sees it; null if it is not there, hidden, without size, beside the page, or in
      * the colour of what is behind it.
      */
-    String seen(String selector) throws Exception {
+    public String seen(String selector) throws Exception {
         JsonNode text = evaluate("""
                 (() => {
                   const found = document.querySelector(%s);
@@ -161,7 +148,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Takes a picture of the upper part of the page. */
-    void photograph(Path png, int height, double scale) throws Exception {
+    public void photograph(Path png, int height, double scale) throws Exception {
         JsonNode answer = ask("Page.captureScreenshot", Map.of(
                 "format", "png", "captureBeyondViewport", true,
                 "clip", Map.of("x", 0, "y", 0, "width", 794, "height", height, "scale", scale)));
@@ -169,10 +156,17 @@ final class Browser implements AutoCloseable {
         Files.write(png, Base64.getDecoder().decode(answer.get("data").asText()));
     }
 
+    /** Takes a picture of what is on the screen. */
+    public void photograph(Path png) throws Exception {
+        JsonNode answer = ask("Page.captureScreenshot", Map.of("format", "png"));
+        Files.createDirectories(png.getParent());
+        Files.write(png, Base64.getDecoder().decode(answer.get("data").asText()));
+    }
+
     private JsonNode ask(String method, Map<String, ?> parameters) throws Exception {
         int id = ++asked;
         socket.sendText(JSON.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true)
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .get(Browser.PATIENCE_SECONDS, TimeUnit.SECONDS);
         JsonNode answer = await(message -> message.path("id").asInt(-1) == id);
         if (answer.has("error")) {
             throw new IOException(method + ": " + answer.get("error"));
@@ -182,7 +176,7 @@ final class Browser implements AutoCloseable {
 
     private JsonNode await(Predicate<JsonNode> wanted) throws Exception {
         while (true) {
-            JsonNode message = received.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            JsonNode message = received.poll(Browser.PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (message == null) {
                 throw new IOException("Chromium does not answer");
             }
@@ -226,19 +220,5 @@ final class Browser implements AutoCloseable {
             from.request(1);
             return null;
         }
-    }
-
-    @Override
-    public void close() {
-        socket.abort();
-        end(process);
-    }
-
-    /** With all its children: they would go on writing into its folder. */
-    private static void end(Process process) {
-        List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
-        all.add(process.toHandle());
-        all.forEach(ProcessHandle::destroyForcibly);
-        all.forEach(each -> each.onExit().orTimeout(10, TimeUnit.SECONDS).join());
     }
 }
