@@ -91,6 +91,7 @@ public final class Console implements AutoCloseable {
             Pages pages = new Pages(first.name(), live, past, acts);
             console.serve(
                     first.name(),
+                    first.clusterId(),
                     accounts,
                     Stream.of(pages.routes(), past.routes(), acts.routes())
                             .flatMap(List::stream)
@@ -103,7 +104,7 @@ public final class Console implements AutoCloseable {
         return start(options, console -> {
             Sites sites = Sites.open(sitesYaml);
             console.closing.push(sites::close);
-            console.serve("", console.everybody(Optional.empty()), sites.routes());
+            console.serve("", "sites", console.everybody(Optional.empty()), sites.routes());
         });
     }
 
@@ -146,9 +147,10 @@ public final class Console implements AutoCloseable {
         return onePassword.get();
     }
 
-    private void serve(String name, Accounts accounts, List<Route> routes) {
+    /** @param id of what is served; a session is valid for nothing else */
+    private void serve(String name, String id, Accounts accounts, List<Route> routes) {
         InstantSource clock = InstantSource.system();
-        String label = way.name().toLowerCase(Locale.ROOT) + "-" + server.port();
+        String label = way.name().toLowerCase(Locale.ROOT) + "-" + server.port() + "-" + id;
         Sessions sessions = new Sessions(accounts, clock, options.state(), label);
         server.serve(name, routes, new LoginGate(name, way, sessions, new Attempts(clock, Thread::sleep), routes));
         closing.push(Thread.ofVirtual().name("sessions").start(() -> keepProving(sessions))::interrupt);

@@ -63,6 +63,21 @@ class ConsoleTest {
     }
 
     @Test
+    void aSessionDoesNotLeadIntoANewClusterInTheSameFolder() {
+        int port;
+        Client browser;
+        try (Console console = start(OPEN, "127.0.0.1:0")) {
+            port = console.address().getPort();
+            browser = new Client(port);
+            browser.get("/?" + console.address().getRawQuery());
+            assertThat(browser.get("/").status()).isEqualTo(200);
+        }
+        try (Console _ = start(cluster("B".repeat(22)), "127.0.0.1:" + port)) {
+            assertThat(browser.get("/").status()).isEqualTo(303);
+        }
+    }
+
+    @Test
     void onAnotherAddressAnOpenClusterHasAPasswordAndNoSecretAddress() {
         try (Console console = start(OPEN, "0.0.0.0:0")) {
             assertThat(console.wayIn()).isEqualTo(WayIn.PASSWORD);
