@@ -2,7 +2,6 @@ package dev.holdfast.cli.doctor;
 
 import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.alert.Attention;
-import dev.holdfast.node.alerts.AlertOrders;
 import dev.holdfast.node.alerts.ReceiversFile;
 import dev.holdfast.node.alerts.UnusableReceivers;
 import java.io.IOException;
@@ -41,7 +40,7 @@ final class AlertChecks {
             return Check.note(NAME, Check.CLUSTER, "no message was sent yet", "run './holdfast alerts test'");
         }
         return Check.of(
-                AlertOrders.reachedAll(last) ? Verdict.OK : Verdict.WARN,
+                last.reachedAll() ? Verdict.OK : Verdict.WARN,
                 NAME,
                 Check.CLUSTER,
                 "last message, by node " + last.node() + ": " + last.detail(),

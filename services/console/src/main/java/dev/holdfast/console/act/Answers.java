@@ -93,7 +93,7 @@ final class Answers {
             AlertResult result = found.get();
             String report = "Node " + result.node() + " reports: " + result.detail();
             // A message counts as sent if one receiver took it. Only the detail names those that did not.
-            if (result.sent() && result.detail().contains(" failed")) {
+            if (result.sent() && !result.reachedAll()) {
                 return new AnswerPage("The test alert did not reach all receivers", "warn", List.of(report), false, intent.question(null));
             }
             return result.sent()

@@ -14,4 +14,13 @@ import java.time.Instant;
  */
 public record AlertResult(
         String messageId, String commandId, String subject, String node, boolean sent, String detail, Instant at,
-        Duration retryIn) {}
+        Duration retryIn) {
+
+    /** Stands in the detail of each channel that did not reach all of its receivers. */
+    public static final String FAILED = " failed";
+
+    /** A message counts as sent if one receiver took it. The detail then names the others, which failed. */
+    public boolean reachedAll() {
+        return sent && !detail.contains(FAILED);
+    }
+}

@@ -3,7 +3,6 @@ package dev.holdfast.node.alerts;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.alert.AlertMessage.Kind;
-import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.event.AttentionEvent.AlertOrdered;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.AlertReport;
@@ -41,11 +40,6 @@ public final class AlertOrders implements AutoCloseable {
         this.cluster = cluster;
         this.node = node;
         this.outbox = outbox;
-    }
-
-    /** Whether all receivers took that message, and not only one. */
-    public static boolean reachedAll(AlertResult result) {
-        return result.sent() && !result.detail().contains(Outcome.FAILED);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.holdfast.node.alerts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.node.alerts.Receivers.Login;
 import dev.holdfast.node.alerts.Receivers.Mail;
@@ -46,7 +47,8 @@ final class MailSender {
         } catch (MessagingException failed) {
             String why = without(user, password, reason(mail, failed));
             return failed instanceof SendFailedException partly && isSentToSome(partly)
-                    ? new Outcome(Outcome.Reach.SOME, Channel.EMAIL.label + Outcome.FAILED + " for some addresses: " + why)
+                    ? new Outcome(
+                            Outcome.Reach.SOME, Channel.EMAIL.label + AlertResult.FAILED + " for some addresses: " + why)
                     : Outcome.failed(Channel.EMAIL, why);
         }
     }

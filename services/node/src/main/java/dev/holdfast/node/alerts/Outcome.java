@@ -1,5 +1,6 @@
 package dev.holdfast.node.alerts;
 
+import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.PlainText;
 import java.util.List;
@@ -11,9 +12,6 @@ import java.util.stream.Collectors;
  * @param detail one line for people, without secrets
  */
 record Outcome(Reach reach, String detail) {
-
-    /** Stands in the detail of each channel that did not reach all of its receivers. */
-    static final String FAILED = " failed";
 
     private static final int MOST_CHARACTERS = 600;
 
@@ -34,7 +32,7 @@ record Outcome(Reach reach, String detail) {
     }
 
     static Outcome failed(Channel channel, String why) {
-        return new Outcome(Reach.NONE, channel.label + FAILED + ": " + why);
+        return new Outcome(Reach.NONE, channel.label + AlertResult.FAILED + ": " + why);
     }
 
     /** Of one message on several channels. */
