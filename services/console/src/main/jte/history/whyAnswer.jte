@@ -1,20 +1,21 @@
 @import dev.holdfast.console.http.Link
-@import dev.holdfast.core.guest.Passwords
 @import dev.holdfast.view.journal.WhyAnswer
+@import dev.holdfast.view.output.Secrets
 @param WhyAnswer answer
+@param Secrets secrets
 @param boolean isPart
 !{var explanation = answer.explanation();}
 @for(String sentence : answer.opening())
-<p>${Passwords.masked(sentence)}</p>
+<p>${secrets.masked(sentence)}</p>
 @endfor
 @if(answer.hidesNode())
 <p>This is about the guest. <a href="${Link.to("/why", "node", explanation.subject())}">A node has the same name.</a></p>
 @endif
 @if(explanation.decision() != null)
-<p><b>${Passwords.masked(explanation.decision().decision().event().summary())}</b></p>
+<p><b>${secrets.masked(explanation.decision().decision().event().summary())}</b></p>
 <dl class="why-facts">
 @for(var fact : answer.facts())
-<dt>${fact.name()}</dt><dd>${Passwords.masked(fact.text())}</dd>
+<dt>${fact.name()}</dt><dd>${secrets.masked(fact.text())}</dd>
 @endfor
 </dl>
 @endif
@@ -22,7 +23,7 @@
 <p><b>Nodes that could not take it:</b></p>
 <dl class="why-facts">
 @for(var refusal : explanation.refused())
-<dt>${refusal.node()}</dt><dd>${Passwords.masked(refusal.reason())} (${refusal.rule().name()})</dd>
+<dt>${refusal.node()}</dt><dd>${secrets.masked(refusal.reason())} (${refusal.rule().name()})</dd>
 @endfor
 </dl>
 @endif
@@ -32,7 +33,7 @@
 @for(var told : explanation.chain())
 <li><span class="dim">${WhyAnswer.time(told)}
 <a href="${Link.to("/why", "decision", told.decision().sequence())}"><span class="vh">decision </span>${told.decision().sequence()}</a>
-${told.decision().cause().rule().name()}</span> ${Passwords.masked(told.decision().event().summary())}</li>
+${told.decision().cause().rule().name()}</span> ${secrets.masked(told.decision().event().summary())}</li>
 @endfor
 </ol>
 </details>

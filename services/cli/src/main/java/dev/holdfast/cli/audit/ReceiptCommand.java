@@ -12,6 +12,7 @@ import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.receipt.ReceiptFields;
 import dev.holdfast.view.receipt.ReceiptFiles;
+import dev.holdfast.view.receipt.ReceiptSecrets;
 import dev.holdfast.view.receipt.ReceiptText;
 import dev.holdfast.view.receipt.ReceiptWords;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ public final class ReceiptCommand extends Verb implements TopCommand {
             if (subject == null) {
                 screen().list(listing(source.cluster()), history.receipts());
             } else {
-                show(history.receipt(subject).orElseThrow(this::none), source.cluster());
+                show(history.receipt(subject).orElseThrow(this::none), history, source.cluster());
             }
             return ExitCode.OK;
         } catch (Past.BrokenJournal broken) {
@@ -74,14 +75,14 @@ public final class ReceiptCommand extends Verb implements TopCommand {
         return Failure.badInput("no finished outage found for '" + subject + "'. List them with: ./holdfast receipt");
     }
 
-    private void show(Receipt receipt, String cluster) {
+    private void show(Receipt receipt, History history, String cluster) {
         if (screen().isJson()) {
             screen().line(Json.line(ReceiptFields.of(receipt, cluster)));
         } else {
             ReceiptText.lines(receipt, cluster, ZoneId.systemDefault()).forEach(screen()::line);
         }
         if (html != null) {
-            ReceiptFiles.page(html, receipt, cluster);
+            ReceiptFiles.page(html, receipt, cluster, ReceiptSecrets.of(history, receipt));
             screen().progress("written to " + html + "; print it from any browser");
         }
     }

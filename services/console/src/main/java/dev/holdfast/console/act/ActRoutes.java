@@ -9,16 +9,13 @@ import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.page.Frame;
-import dev.holdfast.console.page.Secrets;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 /** The three steps of an act: the question, the form that is posted, and the page of the answer. */
 final class ActRoutes {
@@ -90,13 +87,7 @@ final class ActRoutes {
         String id = Form.idOf(request).orElseThrow(() -> Failure.badInput("This link names no command. See the page Events."));
         Reading reading = readings.now();
         AnswerPage page = new Answers(intent, id, reading).page(outbox.status(id));
-        return show(200, page.masked(mask(intent, reading)), intent, request.visitor());
-    }
-
-    /** An error that is quoted may repeat what the guest's specification holds. */
-    private static UnaryOperator<String> mask(Intent intent, Reading reading) {
-        GuestState guest = reading.overview() == null ? null : reading.overview().state().guests().get(intent.guest());
-        return text -> Secrets.masked(text, guest);
+        return show(200, page.masked(reading.secrets()::masked), intent, request.visitor());
     }
 
     /** What is shown in the place of a question, and of sending its form. */
@@ -122,9 +113,10 @@ final class ActRoutes {
     private Response question(
             int status, Form form, Visitor visitor, Reading reading, List<String> first, Map<String, String> errors) {
         String person = names.of(visitor);
-        Question question = Questions.about(form.intent(), reading, person).masked(mask(form.intent(), reading));
+        Question question = Questions.about(form.intent(), reading, person).masked(reading.secrets()::masked);
         List<String> notices = new ArrayList<>(first);
-        notices.addAll(new AttentionQuestions(reading.overview().state(), form.intent().subject()).others(person));
+        new AttentionQuestions(reading.overview().state(), form.intent().subject()).others(person)
+                .forEach(notice -> notices.add(reading.secrets().masked(notice)));
         return Response.html(question.isPossible() ? status : CONFLICT, Templates.render("act/question.jte", Map.of(
                 "frame", new Frame(cluster.name(), question.title(), visitor),
                 "page", QuestionPage.of(question, notices, form, errors))));

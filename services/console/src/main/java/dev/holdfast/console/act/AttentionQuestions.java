@@ -1,6 +1,5 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.console.page.Secrets;
 import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Subject;
@@ -92,7 +91,7 @@ final class AttentionQuestions {
                 .sorted((one, other) -> Boolean.compare(other.subject().equals(subject), one.subject().equals(subject)))
                 .limit(CLAIMS_NAMED)
                 .map(claim -> Claim.personOf(claim.who()) + " has been working on " + claim.subject() + " since "
-                        + timeOfDay(claim.at()) + Secrets.masked(note(claim.why()), state.guests().get(claim.subject().name())))
+                        + timeOfDay(claim.at()) + note(claim.why()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.console.page.Secrets;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.PlainReason;
@@ -30,8 +29,7 @@ final class Recovery {
                         .findFirst())
                 .or(() -> Optional.ofNullable(after)
                         .map(GuestState::waiting)
-                        .map(waiting -> guest + " does not start yet: "
-                                + Secrets.masked(PlainReason.of(waiting.reason()), after) + "."));
+                        .map(waiting -> guest + " does not start yet: " + PlainReason.of(waiting.reason()) + "."));
     }
 
     private static String loss(PromoteReplica order) {

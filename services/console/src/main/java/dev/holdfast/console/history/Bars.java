@@ -4,7 +4,7 @@ import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Kind;
 import dev.holdfast.audit.timeline.Lanes.Lane;
 import dev.holdfast.audit.timeline.Lanes.Span;
-import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.view.output.Secrets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,13 +33,19 @@ public final class Bars {
      */
     public record Bar(String x, String width, String look, String says, String title) {}
 
-    /** Masks the texts, and joins neighbours that are too short to be drawn into one span of their worst kind. */
+    /** Joins neighbours that are too short to be drawn into one span of their worst kind. */
     static Lanes drawable(Lanes lanes) {
         Duration least = Duration.ofMillis((long) (millis(lanes.from(), lanes.to()) * LEAST_WIDTH / 100));
         List<Lane> drawn = lanes.lanes().stream()
                 .map(lane -> new Lane(lane.name(), lane.guest(), joined(lane.spans(), least)))
                 .toList();
         return new Lanes(lanes.from(), lanes.to(), drawn, List.of());
+    }
+
+    static Lane masked(Lane lane, Secrets secrets) {
+        return new Lane(lane.name(), lane.guest(), lane.spans().stream()
+                .map(span -> new Span(span.from(), span.to(), span.kind(), secrets.masked(span.says())))
+                .toList());
     }
 
     /** The last span is the present state, and stays as it is. */
@@ -53,7 +59,7 @@ public final class Bars {
             List<Span> group = spans.subList(first, next);
             Span worst = group.stream().max(Comparator.comparing(span -> BETTER_TO_WORSE.indexOf(span.kind()))).get();
             String more = group.size() == 1 ? "" : " (the worst of " + group.size() + " states)";
-            String says = Passwords.masked(worst.says()) + more;
+            String says = worst.says() + more;
             joined.add(new Span(group.getFirst().from(), group.getLast().to(), worst.kind(), says));
         }
         return joined;

@@ -1,6 +1,7 @@
 package dev.holdfast.console.history;
 
 import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.audit.why.Told;
 import dev.holdfast.audit.why.Why;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
@@ -10,7 +11,9 @@ import dev.holdfast.console.http.Templates;
 import dev.holdfast.console.page.Frame;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.WhyAnswer;
+import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.receipt.ReceiptPage;
+import dev.holdfast.view.receipt.ReceiptSecrets;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -50,15 +53,21 @@ final class HistoryRoutes {
 
     private Response why(Request request) {
         if (request.parameter("part").isEmpty()) {
-            return page("history/whyPage.jte", "Why", request, Map.of("answer", explain(request)));
+            return page("history/whyPage.jte", "Why", request, explained(request, false));
         }
         try {
-            return html("history/whyAnswer.jte", Map.of("answer", explain(request), "isPart", true));
+            return html("history/whyAnswer.jte", explained(request, true));
         } catch (Failure failure) {
             // htmx does not show an answer that has the status of an error.
             String again = Link.to("/why", "decision", request.parameter("decision").orElse(null));
             return html("history/whyFailed.jte", Map.of("message", failure.getMessage(), "again", again));
         }
+    }
+
+    private Map<String, Object> explained(Request request, boolean isPart) {
+        WhyAnswer answer = explain(request);
+        Secrets secrets = past.secrets(answer.explanation().chain().stream().map(Told::decision).toList());
+        return Map.of("answer", answer, "secrets", secrets, "isPart", isPart);
     }
 
     private WhyAnswer explain(Request request) {
@@ -103,11 +112,12 @@ final class HistoryRoutes {
         Receipt receipt = past.ask(source -> source.history(note -> {}).receipt(subject))
                 .orElseThrow(() -> Failure.badInput(
                         "No finished outage found for '" + subject + "'. /outages lists them."));
+        Secrets secrets = past.ask(source -> ReceiptSecrets.of(source.history(note -> {}), receipt));
         String disposition = request.parameter("download").isPresent() ? "attachment" : "inline";
         return new Response.Content(
                 200,
                 "text/html; charset=utf-8",
-                ReceiptPage.of(receipt, cluster, ZoneId.systemDefault()).getBytes(StandardCharsets.UTF_8),
+                ReceiptPage.of(receipt, cluster, ZoneId.systemDefault(), secrets).getBytes(StandardCharsets.UTF_8),
                 Map.of("Content-Security-Policy", RECEIPT_POLICY,
                         "Content-Disposition", disposition + "; filename=\"outage-" + receipt.number() + ".html\""));
     }

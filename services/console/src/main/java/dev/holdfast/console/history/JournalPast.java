@@ -8,9 +8,11 @@ import dev.holdfast.console.history.OutageList.Row;
 import dev.holdfast.console.http.Route;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
+import dev.holdfast.core.event.Decision;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.GrowingJournal;
 import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Duration;
@@ -108,9 +110,25 @@ public final class JournalPast implements Past, AutoCloseable {
     @Override
     public Timeline timeline(Scope scope) {
         Reading reading = readings.now();
-        if (scope.range() == Range.OUTAGE) {
-            return lastOutage(scope, reading);
+        Timeline read = scope.range() == Range.OUTAGE ? lastOutage(scope, reading) : recent(scope, reading);
+        if (reading.overview() == null && !read.lanes().isEmpty()) {
+            // What has to be masked is not known yet.
+            return new Timeline(scope, read.from(), read.to(), List.of(), "", Aside.READING, read.newest());
         }
+        List<Lanes.Lane> lanes = read.lanes().stream().map(lane -> Bars.masked(lane, reading.secrets())).toList();
+        return new Timeline(scope, read.from(), read.to(), lanes, read.leftOut(), read.note(), read.newest());
+    }
+
+    /** @throws Failure until the log has been read, since what has to be masked is not known before */
+    Secrets secrets(List<Decision> shown) {
+        Reading reading = readings.now();
+        if (reading.overview() == null) {
+            throw Failure.noAnswer(reading.problem());
+        }
+        return reading.secrets().with(shown, reading.overview().state());
+    }
+
+    private Timeline recent(Scope scope, Reading reading) {
         Follower follower = scope.range() == Range.DAY ? day : hour;
         Known<Followed> known = follower.look(reading);
         if (known.value() == null || known.value().drawn() == null) {

@@ -2,6 +2,7 @@ package dev.holdfast.console.live;
 
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.LastOutages.Outage;
@@ -42,7 +43,7 @@ final class LiveState implements Readings {
      * @param firstAt when the log was read to its end for the first time
      * @param freshAt when the newest fresh heartbeat arrived that this state is known to be up to date with
      */
-    private record Known(LogFold.Snapshot snapshot, long firstAt, OptionalLong freshAt) {}
+    private record Known(LogFold.Snapshot snapshot, long firstAt, OptionalLong freshAt, Secrets secrets) {}
 
     /** @param nanos the monotonic clock */
     LiveState(LongSupplier nanos, InstantSource wall) {
@@ -64,10 +65,18 @@ final class LiveState implements Readings {
         snapshot.ifPresent(read -> {
             OptionalLong before = known == null ? OptionalLong.empty() : known.freshAt();
             known = new Known(read, known == null ? now : known.firstAt(),
-                    fold.isStateBehind() ? before : watch.freshAt());
+                    fold.isStateBehind() ? before : watch.freshAt(), secrets(read));
         });
         fault = snapshot.isPresent() ? "" : NO_DECISIONS;
         isFolding = snapshot.isEmpty() || fold.isStateBehind();
+    }
+
+    /** Most batches hold only heartbeats, and leave state and events the same objects. */
+    private Secrets secrets(LogFold.Snapshot read) {
+        if (known != null && known.snapshot().state() == read.state() && known.snapshot().recent() == read.recent()) {
+            return known.secrets();
+        }
+        return (known == null ? Secrets.NONE : known.secrets()).with(read.recent().decisions(), read.state());
     }
 
     /** The log will be read again from the start. Until that is complete, the last state stays, and grows old. */
@@ -119,7 +128,8 @@ final class LiveState implements Readings {
         boolean isSilent = age == null || age.compareTo(SILENT_AFTER) >= 0;
         Overview overview = new Overview(read.state(), read.beats(), age, read.undecided(), outages(read),
                 read.recent().failures(), findings == null ? List.of() : findings);
-        return new Reading(at, overview, read.recent().events(), problem.isEmpty() && isSilent ? SILENT : problem);
+        return new Reading(
+                at, overview, read.recent().events(), problem.isEmpty() && isSilent ? SILENT : problem, last.secrets());
     }
 
     private Map<String, Outage> outages(LogFold.Snapshot read) {

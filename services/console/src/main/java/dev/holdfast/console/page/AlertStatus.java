@@ -4,7 +4,6 @@ import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.alert.Claim;
-import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.view.output.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,16 +39,16 @@ public record AlertStatus(String word, State state, List<String> notes) {
             notes.add("Messages waiting to be sent: " + attention.outbox().size() + ".");
         }
         State state = state(attention);
-        return new AlertStatus(state.now(), state.in(situation), notes.stream().map(Passwords::masked).toList());
+        return new AlertStatus(
+                state.now(), state.in(situation), notes.stream().map(situation.reading().secrets()::masked).toList());
     }
 
     private static State state(Attention attention) {
         if (!attention.alertsOn()) {
             return new State("off", "off", "were off");
         }
-        // A message counts as sent if one receiver took it. The detail then names the other, which failed.
         AlertResult last = attention.lastResult();
-        if (last != null && (!last.sent() || last.detail().contains(" failed"))) {
+        if (last != null && !last.reachedAll()) {
             return new State("bad", "failing", "were failing");
         }
         return attention.silence() == null

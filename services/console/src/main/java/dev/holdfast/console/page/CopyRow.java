@@ -27,7 +27,7 @@ public record CopyRow(String guest, String owner, String target, State state, Du
         return new CopyRow(
                 guest.name(), line.owner(), line.target(), state(line, situation).in(situation),
                 line.age().map(situation::counted).orElse(null), guest.spec().replication().interval(),
-                situation.masked(CopyLines.note(line), guest.name()));
+                situation.masked(CopyLines.note(line)));
     }
 
     public String id() {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record EventRow(String id, Instant at, String subject, String text, Long decision) {
 
     static EventRow of(Occurrence event, Situation situation) {
-        String summary = situation.masked(event.summary(), event.entity());
+        String summary = situation.masked(event.summary());
         boolean isNamed = Stream.of(" ", ":", "/").anyMatch(next -> summary.startsWith(event.entity() + next));
         String subject = isNamed ? event.entity() : "";
         Long decision = event instanceof Occurrence.Decided decided ? decided.decision().sequence() : null;

@@ -39,7 +39,7 @@ public record Fact(String name, String value) {
                 new Fact("requested", word(guest.requested())),
                 new Fact("address", GuestLines.address(guest)),
                 new Fact("last outage", GuestLines.outage(overview.lastOutages().get(guest.name()))),
-                new Fact("note", situation.masked(GuestLines.note(overview, guest), guest.name())));
+                new Fact("note", situation.masked(GuestLines.note(overview, guest))));
     }
 
     static List<Fact> of(NodeState node) {

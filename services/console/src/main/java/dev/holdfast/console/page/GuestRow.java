@@ -52,7 +52,7 @@ public record GuestRow(
     }
 
     /** Only its own node probes a guest, and a silent node reports nothing. */
-    static boolean answers(Overview overview, GuestState guest) {
+    public static boolean answers(Overview overview, GuestState guest) {
         return guest.phase() instanceof GuestPhase.Running running
                 && running.answering()
                 && overview.state().node(running.runner().node()).isLive()

@@ -30,12 +30,11 @@ public record NeedCard(
 
     static NeedCard of(String id, Need need, Situation situation, Buttons buttons) {
         Finding first = need.first();
-        String subject = first.subject();
         return new NeedCard(
                 id,
                 first,
-                situation.masked(need.title(), subject),
-                situation.masked(need.why(), subject),
+                situation.masked(need.title()),
+                situation.masked(need.why()),
                 advice(first.advice()),
                 Since.of(first, situation).orElse(null),
                 need.isOfMany() ? need.findings().stream().map(Finding::subject).toList() : List.of(),

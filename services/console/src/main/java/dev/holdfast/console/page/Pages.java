@@ -31,8 +31,8 @@ public final class Pages {
 
     private record Shared(long period, Situation situation, Map<View, Screen> screens) {}
 
-    /** All that a screen depends on beside the cluster. */
-    private record View(Address address, String name, Role role) {}
+    /** All that a screen depends on beside the cluster. Without access control only the token tells people apart. */
+    private record View(Address address, String name, Role role, String token) {}
 
     public Pages(String cluster, Readings readings, Past past, Acts acts) {
         this.cluster = cluster;
@@ -51,7 +51,8 @@ public final class Pages {
     private Response page(String path, Request request) {
         Address address = Address.of(path, request);
         Moment moment = address.at() == null ? null : past.at(address.scope().at());
-        Situation situation = moment == null ? Situation.of(readings.now()) : Situation.of(moment);
+        Reading reading = readings.now();
+        Situation situation = moment == null ? Situation.of(reading) : Situation.of(moment, reading.secrets());
         Screen screen = new Sections(address, new Buttons(acts, situation, request.visitor()), past).screen(moment);
         Frame frame = new Frame(cluster, title(address, situation), request.visitor(),
                 moment == null ? address.stream() : null, path.equals("/guest") ? "/guests" : path, address.at());
@@ -83,7 +84,7 @@ public final class Pages {
             throw Failure.badInput("The past has no updates. Leave out at.");
         }
         Visitor visitor = request.visitor();
-        View view = new View(address, visitor.name(), visitor.role());
+        View view = new View(address, visitor.name(), visitor.role(), visitor.token());
         return new Response.Stream(new Updates(() -> {
             Shared now = shared();
             return now.screens().computeIfAbsent(

@@ -67,7 +67,7 @@ record Selection(Address address, Situation situation) {
         if (guest == null && node == null && !search.isEmpty()) {
             // A search in the text as it is stored would tell a secret letter by letter.
             wanted = event -> address.finds(Times.inSeconds(event.summary()))
-                    && address.finds(situation.masked(event.summary(), event.entity()));
+                    && address.finds(situation.masked(event.summary()));
         }
         return situation.reading().events().stream()
                 .filter(event -> address.isList() || isNews(event))

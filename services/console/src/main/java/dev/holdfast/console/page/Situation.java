@@ -8,6 +8,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
@@ -59,8 +60,9 @@ public final class Situation {
         return new Situation(reading, false);
     }
 
-    static Situation of(Moment moment) {
-        return new Situation(new Reading(moment.at(), moment.overview(), moment.events(), ""), true);
+    static Situation of(Moment moment, Secrets present) {
+        Secrets secrets = present.with(Reading.decisions(moment.events()), moment.overview().state());
+        return new Situation(new Reading(moment.at(), moment.overview(), moment.events(), "", secrets), true);
     }
 
     private static Old old(Reading reading) {
@@ -148,8 +150,7 @@ public final class Situation {
                         Claim.personOf(claim.who()) + (past ? " was on " : " is on ")
                                 + (subjects.size() == 1 ? "it" : claim.subject().name())
                                 + " since " + Times.moment(claim.at(), at())
-                                + (claim.why().isBlank() ? "" : ": " + claim.why()),
-                        claim.subject().name()))
+                                + (claim.why().isBlank() ? "" : ": " + claim.why())))
                 .toList();
     }
 
@@ -159,7 +160,7 @@ public final class Situation {
     }
 
     /** Free text without secrets, and with durations that people can read; empty for null. */
-    String masked(String text, String subject) {
-        return Times.inSeconds(Secrets.masked(text, state().guests().get(subject)));
+    String masked(String text) {
+        return Times.inSeconds(reading.secrets().masked(text));
     }
 }

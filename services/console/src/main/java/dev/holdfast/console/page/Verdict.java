@@ -1,7 +1,6 @@
 package dev.holdfast.console.page;
 
 import dev.holdfast.console.live.Reading;
-import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
@@ -38,7 +37,7 @@ public record Verdict(String tone, String old, String sentence, String detail, I
         Need worst = situation.needs().getFirst();
         boolean hasNoSpare = health.findings().stream()
                 .anyMatch(finding -> finding.area() == Finding.Area.NODE && finding.says().endsWith("voter may fail"));
-        String sentence = situation.masked(worst.title(), worst.first().subject())
+        String sentence = situation.masked(worst.title())
                 + (hasNoSpare ? ", and no other " + voter(situation.state()) + " may fail." : ".");
         return new Verdict(worst.first().fails() ? "bad" : "warn", null, sentence, counts(situation), null, null);
     }
@@ -59,7 +58,7 @@ public record Verdict(String tone, String old, String sentence, String detail, I
 
     private static Verdict old(Situation situation) {
         Reading reading = situation.reading();
-        String problem = Passwords.masked(reading.problem());
+        String problem = reading.secrets().masked(reading.problem());
         String sentence = switch (situation.old()) {
             case UNREAD -> "the log has not been read yet";
             case PROBLEM -> "the log cannot be read";
@@ -88,7 +87,8 @@ public record Verdict(String tone, String old, String sentence, String detail, I
                 + live + " of " + overview.nodes().size() + " nodes are live.";
     }
 
-    private static Duration loss(Overview overview) {
+    /** The most that a running guest would lose with its node; null if none runs, or one has no copy. */
+    public static Duration loss(Overview overview) {
         List<Optional<Duration>> losses = overview.guests().stream()
                 .filter(guest -> guest.phase() instanceof GuestPhase.Running)
                 .map(overview::recoveryPoint)

@@ -2,12 +2,12 @@ package dev.holdfast.console.sites;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.console.live.Reading;
-import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.console.page.GuestRow;
+import dev.holdfast.console.page.Verdict;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
-import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -39,7 +39,7 @@ public record Summary(String name, String clusterId, String problem, Duration ag
      *
      * @param state {@code WELL}, {@code WARNING} or {@code FAILING}
      * @param advice for the worst finding; empty if there is none
-     * @param oldestCopy the most that a guest would lose with its node; null if no running guest has a copy
+     * @param oldestCopy the most that a guest would lose with its node; null if none runs, or one has no copy
      */
     public record Facts(
             SiteState state, String sentence, String advice, int liveNodes, int nodes, int answering, int guests,
@@ -47,38 +47,32 @@ public record Summary(String name, String clusterId, String problem, Duration ag
 
     static Summary of(ClusterConfig config, Reading reading) {
         Overview overview = reading.overview();
-        return new Summary(config.name(), config.clusterId(), shown(reading.problem()),
-                overview == null ? null : overview.age(), overview == null ? null : facts(overview));
+        Secrets secrets = reading.secrets();
+        return new Summary(config.name(), config.clusterId(), shown(reading.problem(), secrets),
+                overview == null ? null : overview.age(), overview == null ? null : facts(overview, secrets));
     }
 
     /** Of a site of which nothing is known. */
     static Summary unknown(String problem) {
-        return new Summary("", "", shown(problem), null, null);
+        return new Summary("", "", shown(problem, Secrets.NONE), null, null);
     }
 
-    private static Facts facts(Overview overview) {
+    private static Facts facts(Overview overview, Secrets secrets) {
         ClusterHealth health = overview.health();
         SiteState trouble = health.findings().stream().anyMatch(Finding::fails) ? SiteState.FAILING : SiteState.WARNING;
         return new Facts(
                 health.isWell() ? SiteState.WELL : trouble,
-                shown(health.headline()),
-                shown(health.findings().stream().findFirst().map(Finding::advice).orElse("")),
+                shown(health.headline(), secrets),
+                shown(health.findings().stream().findFirst().map(Finding::advice).orElse(""), secrets),
                 (int) overview.nodes().stream().filter(NodeState::isLive).count(),
                 overview.nodes().size(),
-                (int) overview.guests().stream().filter(Summary::answers).count(),
+                (int) overview.guests().stream().filter(guest -> GuestRow.answers(overview, guest)).count(),
                 overview.guests().size(),
-                overview.guests().stream()
-                        .flatMap(guest -> overview.recoveryPoint(guest).stream())
-                        .max(Duration::compareTo)
-                        .orElse(null));
+                Verdict.loss(overview));
     }
 
-    private static boolean answers(GuestState guest) {
-        return guest.phase() instanceof GuestPhase.Running running && running.answering();
-    }
-
-    private static String shown(String text) {
-        String masked = Passwords.masked(text);
+    private static String shown(String text, Secrets secrets) {
+        String masked = secrets.masked(text);
         return masked.length() <= LONGEST_TEXT ? masked : masked.substring(0, LONGEST_TEXT) + "…";
     }
 

@@ -4,6 +4,11 @@ import static dev.holdfast.console.act.Desk.ADMIN;
 import static dev.holdfast.console.act.Desk.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.console.history.EmptyPast;
+import dev.holdfast.console.http.Request;
+import dev.holdfast.console.http.Response;
+import dev.holdfast.console.http.Route;
+import dev.holdfast.console.page.Pages;
 import dev.holdfast.core.alert.AlertDelivery;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.message.AlertReport;
@@ -11,6 +16,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.messaging.security.Role;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class AttentionActsTest {
@@ -34,6 +40,21 @@ class AttentionActsTest {
         assertThat(desk.state.attention().claim(Subject.node("a")).orElseThrow().who()).isEqualTo("oncall");
         desk.act("/act?do=release&node=a");
         assertThat(desk.state.attention().claims()).isEmpty();
+    }
+
+    @Test
+    void sessionsWithoutAProvenNameGetTheirOwnButtonsFromTheStream() {
+        Desk desk = DangerousActsTest.withSilentNode();
+        Desk.Person one = new Desk.Person("", Role.ADMINISTRATE, "session-3");
+        Desk.Person other = new Desk.Person("", Role.ADMINISTRATE, "session-4");
+        desk.submit(one, desk.form(one, "/act?do=claim&node=a", "who", "nightshift"));
+        Route stream = new Pages("clinic", desk::reading, new EmptyPast(), desk.acts).routes().stream()
+                .filter(route -> route.path().equals("/stream")).findFirst().orElseThrow();
+        Function<Desk.Person, String> sentTo = person ->
+                ((Response.Stream) stream.answer().apply(new Request("/stream", Map.of(), person))).feed().next().toString();
+
+        assertThat(sentTo.apply(one)).contains("I am no longer on it");
+        assertThat(sentTo.apply(other)).contains("Take over").doesNotContain("I am no longer on it");
     }
 
     @Test

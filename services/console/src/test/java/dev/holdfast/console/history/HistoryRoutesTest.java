@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.console.http.Response;
 import dev.holdfast.core.guest.GuestSpec;
@@ -14,6 +15,7 @@ import dev.holdfast.simulator.scenario.Guests;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.journal.WhyAnswer;
 import dev.holdfast.view.receipt.ReceiptFiles;
+import dev.holdfast.view.receipt.ReceiptSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -49,7 +51,7 @@ class HistoryRoutesTest {
                 plain.stopGrace()));
         String first = cluster.run.runner("db").orElseThrow();
         cluster.then(new Action.PowerOff(first));
-        cluster.reason = "<img src=x> password=" + SECRET;
+        cluster.reason = "<img src=x> password=typed bad licence " + SECRET;
         cluster.then(new Action.Ask(new Switchover("db", null)));
         try (JournalSource source = cluster.source()) {
             List<Receipt> receipts = source.history(note -> {}).receipts();
@@ -85,7 +87,10 @@ class HistoryRoutesTest {
     @Test
     void aReceiptIsTheFileOfTheCommandAndMayUseOnlyItsOwnStyle() throws Exception {
         Path file = folder.resolve("receipt.html");
-        ReceiptFiles.page(file, failover, RecordedCluster.NAME);
+        try (JournalSource source = cluster.source()) {
+            ReceiptFiles.page(
+                    file, failover, RecordedCluster.NAME, ReceiptSecrets.of(source.history(note -> {}), failover));
+        }
         String page = Files.readString(file);
         String style = page.substring(page.indexOf("<style>") + "<style>".length(), page.indexOf("</style>"));
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(style.getBytes(UTF_8));
@@ -102,7 +107,7 @@ class HistoryRoutesTest {
     @Test
     void markupIsTextAndNoSecretIsShown() {
         assertThat(List.of(body("/why", "decision=" + answer), body("/receipt", "guest=db")))
-                .allMatch(page -> page.contains("&lt;img src=x&gt; password=(masked)"))
+                .allMatch(page -> page.contains("&lt;img src=x&gt; password=(masked) bad licence (masked)"))
                 .noneMatch(page -> page.contains("<img"));
         cluster.settled(new Scope("/", null, Range.HOUR, null));
         Map<String, String> answers = new HashMap<>(Map.of(
@@ -116,6 +121,24 @@ class HistoryRoutesTest {
 
         assertThat(answers.keySet()).anyMatch(summary -> summary.contains("declared"));
         assertThat(answers.values()).noneMatch(page -> page.contains(SECRET) || page.contains(" style="));
+    }
+
+    @Test
+    void theTimelineMasksTheValuesOfEveryGuest(@TempDir Path own) {
+        GuestSpec plain = Guests.named("db");
+        Scope hour = new Scope("/", null, Range.HOUR, null);
+        try (RecordedCluster other = new RecordedCluster(own, plain)) {
+            String says = other.settled(hour).lanes().stream()
+                    .flatMap(lane -> lane.spans().stream()).map(Lanes.Span::says)
+                    .filter(text -> text.length() >= 8).findFirst().orElseThrow();
+            other.then(new Action.Declare(new GuestSpec(
+                    "web", plain.command(), Map.of("ANYTHING", says), plain.volume(), null, plain.port() + 1,
+                    plain.probe(), plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(),
+                    plain.stopGrace())));
+
+            assertThat(other.settled(hour).lanes()).flatExtracting(Lanes.Lane::spans).extracting(Lanes.Span::says)
+                    .anyMatch(text -> text.contains("(masked)")).noneMatch(text -> text.contains(says));
+        }
     }
 
     @Test

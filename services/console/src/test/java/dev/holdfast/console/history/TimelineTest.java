@@ -8,6 +8,7 @@ import dev.holdfast.audit.timeline.Lanes.Lane;
 import dev.holdfast.audit.timeline.Lanes.Span;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.console.http.Templates;
+import dev.holdfast.view.output.Secrets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,8 @@ class TimelineTest {
     private static Timeline timeline(List<Lane> lanes) {
         Lanes drawn = Bars.drawable(new Lanes(FROM, FROM.plusSeconds(DAY), lanes, List.of()));
         LaneChoice choice = LaneChoice.of(drawn, ALL);
-        return new Timeline(ALL, drawn.from(), drawn.to(), choice.lanes(), choice.leftOut(), "", null);
+        List<Lane> masked = choice.lanes().stream().map(lane -> Bars.masked(lane, Secrets.NONE)).toList();
+        return new Timeline(ALL, drawn.from(), drawn.to(), masked, choice.leftOut(), "", null);
     }
 
     private static Lane guest(String name, Span... spans) {

@@ -12,6 +12,7 @@ import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.Position;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
@@ -223,6 +224,22 @@ class LiveStateTest {
 
         live.measure(Map.of("db", new Outage(recovered, MINUTE), "removed", new Outage(recovered, MINUTE)));
         assertThat(live.now().overview().lastOutages()).isEqualTo(Map.of("db", new Outage(recovered, MINUTE)));
+    }
+
+    @Test
+    void theValuesOfAnEarlierSpecificationStayMaskedAfterItsDecisionIsForgotten() {
+        follow();
+        GuestSpec plain = Guests.named("gone");
+        GuestSpec gone = new GuestSpec(
+                plain.name(), plain.command(), Map.of("LICENCE", "marked-value"), plain.volume(), null, plain.port(),
+                plain.probe(), plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(),
+                plain.stopGrace());
+        take(List.of(record(CLUSTER_EVENTS, "gone", new Decision(1, null, new GuestEvent.GuestDeclared("gone", gone)))));
+        live.lost("The log does not answer.");
+        take(entities(afterLoss));
+
+        assertThat(live.now().events()).isEmpty();
+        assertThat(live.now().secrets().masked("bad licence marked-value")).isEqualTo("bad licence (masked)");
     }
 
     private void follow() {

@@ -3,6 +3,7 @@ package dev.holdfast.view.receipt;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Json;
+import dev.holdfast.view.output.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +14,18 @@ public final class ReceiptFiles {
 
     private ReceiptFiles() {}
 
+    /** Writes the page, in which only what looks like a password is masked. */
+    public static void page(Path file, Receipt receipt, String cluster) {
+        page(file, receipt, cluster, Secrets.NONE);
+    }
+
     /**
      * Writes the page.
      *
      * @throws Failure if that fails
      */
-    public static void page(Path file, Receipt receipt, String cluster) {
-        write(file, ReceiptPage.of(receipt, cluster, ZoneId.systemDefault()));
+    public static void page(Path file, Receipt receipt, String cluster, Secrets secrets) {
+        write(file, ReceiptPage.of(receipt, cluster, ZoneId.systemDefault(), secrets));
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.holdfast.view.receipt;
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.core.event.Evidence;
-import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,16 +66,23 @@ public final class ReceiptPage {
     private final Receipt receipt;
     private final String cluster;
     private final ReceiptWords words;
+    private final Secrets secrets;
 
-    private ReceiptPage(Receipt receipt, String cluster, ZoneId zone) {
+    private ReceiptPage(Receipt receipt, String cluster, ZoneId zone, Secrets secrets) {
+        this.secrets = secrets;
         this.receipt = receipt;
         this.cluster = cluster;
         this.words = new ReceiptWords(zone);
     }
 
-    /** The whole file. */
+    /** The whole file, in which only what looks like a password is masked. */
     public static String of(Receipt receipt, String cluster, ZoneId zone) {
-        return new ReceiptPage(receipt, cluster, zone).written();
+        return of(receipt, cluster, zone, Secrets.NONE);
+    }
+
+    /** The whole file. See {@link ReceiptSecrets}. */
+    public static String of(Receipt receipt, String cluster, ZoneId zone, Secrets secrets) {
+        return new ReceiptPage(receipt, cluster, zone, secrets).written();
     }
 
     /** The exact text of the page's only style element. */
@@ -96,7 +103,7 @@ public final class ReceiptPage {
         add("<p>%s, %s. Time zone: %s.</p>\n",
                 capital(ReceiptWords.way(receipt)), words.day(at), words.zone(at));
         if (receipt.asked() != null) {
-            add("<p class=\"%s\">%s</p>\n", receipt.isDrill() ? "drill" : "asked", Passwords.masked(words.asked(receipt)));
+            add("<p class=\"%s\">%s</p>\n", receipt.isDrill() ? "drill" : "asked", secrets.masked(words.asked(receipt)));
         }
         figures();
         phases();
@@ -190,7 +197,7 @@ public final class ReceiptPage {
 
     private void proof() {
         add("<h2>Why it could not run twice</h2>\n<p id=\"rule\">Rule <b>%s</b>: %s.</p>\n<p>%s</p>\n",
-                receipt.proof().rule(), ReceiptWords.rule(receipt), Passwords.masked(receipt.proof().says()));
+                receipt.proof().rule(), ReceiptWords.rule(receipt), secrets.masked(receipt.proof().says()));
         if (!receipt.proof().evidence().isEmpty()) {
             add("<table id=\"evidence\">\n<thead><tr><th>witness</th><th class=\"n\">from heartbeat at offset</th>"
                     + "<th class=\"n\">to heartbeat at offset</th><th class=\"n\">confirmed silence</th>"
@@ -215,7 +222,7 @@ public final class ReceiptPage {
             add("<tr><td class=\"n\">%s</td><td class=\"n\">%s</td><td class=\"n\">%s</td><td>%s <span>(%s)</span>"
                             + "<code class=\"hash\">%s</code></td></tr>\n",
                     line.decision().sequence(), line.entry(), ReceiptWords.after(line.after()),
-                    Passwords.masked(line.decision().event().summary()), line.decision().cause().rule(), line.hash());
+                    secrets.masked(line.decision().event().summary()), line.decision().cause().rule(), line.hash());
         }
         add("</table>\n");
     }
