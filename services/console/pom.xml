@@ -39,6 +39,7 @@
           <execution><phase>generate-sources</phase><goals><goal>generate</goal></goals></execution>
         </executions>
       </plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>
