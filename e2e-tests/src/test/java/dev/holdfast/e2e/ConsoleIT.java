@@ -220,7 +220,7 @@ class ConsoleIT {
         turnsOld("console frozen", () -> console.signal("STOP"));
         cluster.holdfast(ExitCode.OK, "node", "maintenance", "on", spare, "--why", "while frozen");
         console.signal("CONT");
-        page.await("#verdict[data-state=trouble]", "maintenance");
+        page.await("#verdict[data-state=trouble]", "Node " + spare);
         page.await("#event-rows", "while frozen");
 
         turnsOld("console killed", console::kill);
@@ -273,22 +273,30 @@ class ConsoleIT {
         }
         Path file = Files.writeString(cluster.folder().resolve("broken.yaml"), """
                 name: broken
-                command: [/bin/sh, -c, 'echo "%s $TOKEN"; exit 1', marked-argument]
-                environment: {TOKEN: marked-variable}
-                probe: {kind: sql, url: 'jdbc:postgresql://127.0.0.1:1/marked-url', user: u, password: marked-password}
+                command: [/bin/sh, -c, 'exec sleep 600', marked-argument]
+                environment: {LICENCE: marked-variable}
+                probe:
+                  kind: command
+                  command: [/bin/sh, -c, 'echo "%s rejects marked-variable"; exit 1']
+                  interval: 500ms
+                  timeout: 500ms
+                  startWithin: 2s
                 """.formatted(MARKUP));
         cluster.holdfast("guest", "add", file.toString());
 
         for (ConsolePage each : tabs) {
             each.await("#verdict[data-state=trouble]");
-            each.await("#event-rows", MARKUP);
+            each.await("#event-rows", MARKUP + " rejects (masked)");
             assertThat(each.tab().complaints()).isEmpty();
             assertThat(each.tab().requested()).allMatch(url -> url.startsWith(console.url("/")));
         }
         for (ConsolePage each : tabs.subList(1, 8)) {
             each.tab().close();
         }
-        long failed = page.tab().evaluate("document.querySelector('.events li:has(details)').id.slice(6)").asLong();
+        long failed = page.tab().evaluate("""
+                [...document.querySelectorAll('.events > li')].find(each => each.innerText.includes('rejects')).id.slice(6)
+                """).asLong();
+        assertThat(page.fetch("/why?decision=" + failed, "")).contains("rejects (masked)");
         for (String path : List.of("/", "/guests", "/guest?name=broken", "/node?name=a", "/copies", "/events",
                 "/outages", "/act?do=stop&guest=broken", "/why?decision=" + failed, "/?at=" + Instant.now())) {
             assertThat(page.fetch(path, "")).as(path).startsWith("200").doesNotContain("marked-", MARKUP);
