@@ -234,6 +234,7 @@ class ConsoleIT {
     @Test
     @Order(5)
     void aLogThatStandsStillNeverLooksWellAndEachVoterSaysSo() throws Exception {
+        assertThat(receivers.got("trouble", "cluster")).as("reports while there was a quorum").isEmpty();
         turnsOld("log still", cluster::cutAll);
         page.proveAccessible("console-old");
         cluster.await("all voters report", CHECK, () -> receivers.got("trouble", "cluster").size() >= 3);
@@ -273,6 +274,7 @@ class ConsoleIT {
         }
         Path file = Files.writeString(cluster.folder().resolve("broken.yaml"), """
                 name: broken
+                port: 1999
                 command: [/bin/sh, -c, 'exec sleep 600', marked-argument]
                 environment: {LICENCE: marked-variable}
                 probe:
@@ -282,7 +284,7 @@ class ConsoleIT {
                   timeout: 500ms
                   startWithin: 2s
                 """.formatted(MARKUP));
-        cluster.holdfast("guest", "add", file.toString());
+        assertThat(cluster.holdfast("guest", "add", file.toString()).text()).contains("broken is declared");
 
         for (ConsolePage each : tabs) {
             each.await("#verdict[data-state=trouble]");
