@@ -57,7 +57,6 @@ public final class DecisionWatch implements AutoCloseable {
     private volatile ClusterView cluster;
     private volatile long lag = -1;
     private volatile long turnedAt;
-    private volatile Long progressAt;
     private Consumer<byte[], byte[]> consumer;
     private ReadingLoop loop;
 
@@ -140,9 +139,8 @@ public final class DecisionWatch implements AutoCloseable {
             changedAt.keySet().retainAll(guests.keySet());
             history.keepOnly(guests.keySet());
             nodes.keySet().removeIf(node -> StateKey.node(node).equals(key));
-        } else if (key.equals(StateKey.PROGRESS)) {
-            progressAt = nanos.getAsLong();
-        } else if (!key.equals(StateKey.JOURNAL) && decoder.decode(record) instanceof Received.Message message) {
+        } else if (!key.equals(StateKey.PROGRESS) && !key.equals(StateKey.JOURNAL)
+                && decoder.decode(record) instanceof Received.Message message) {
             switch (message.body()) {
                 case NodeState node -> nodes.put(node.name(), node);
                 case GuestState guest -> {
@@ -192,12 +190,6 @@ public final class DecisionWatch implements AutoCloseable {
     public OptionalLong lag() {
         long known = lag;
         return known < 0 ? OptionalLong.empty() : OptionalLong.of(known);
-    }
-
-    /** Whether it has read within that time that the decision maker came further, as it does with each heartbeat. */
-    public boolean hasReadProgressWithin(Duration time) {
-        Long last = progressAt;
-        return last != null && nanos.getAsLong() - last <= time.toNanos();
     }
 
     /** Whether it reads no more though nobody closed it: it has begun and no turn has for {@link #STUCK}. */

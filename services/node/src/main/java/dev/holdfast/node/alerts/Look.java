@@ -4,6 +4,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.node.agent.DecisionWatch;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What a voter sees of its quorum at one moment. */
 public final class Look {
@@ -11,7 +12,7 @@ public final class Look {
     /** Before the node's services have started. */
     public static final Look NOTHING = new Look(false, false, Optional.empty());
 
-    /** Each heartbeat is decided on within a second, and another node takes over deciding within some more. */
+    /** Each heartbeat is journalled within a second, and another node takes over deciding within some more. */
     private static final Duration DECIDED_WITHIN = Duration.ofSeconds(15);
 
     final boolean lease;
@@ -25,16 +26,22 @@ public final class Look {
         this.alerts = alerts;
     }
 
-    /** Answers from memory. */
-    public static Look at(DecisionWatch log, Duration leaseMargin) {
+    /**
+     * @param undecided for how long the journal has not grown; it asks a broker, so it is called only while alerts are on
+     *     and the node holds its lease
+     */
+    public static Look at(DecisionWatch log, Duration leaseMargin, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
-        return new Look(
-                leaseMargin.isPositive(),
-                isCaughtUp && log.hasReadProgressWithin(DECIDED_WITHIN),
-                log.cluster()
-                        .filter(_ -> isCaughtUp)
-                        .map(ClusterView::attention)
-                        .map(AlertSwitch::of));
+        Optional<AlertSwitch> alerts =
+                log.cluster().filter(_ -> isCaughtUp).map(ClusterView::attention).map(AlertSwitch::of);
+        return of(leaseMargin.isPositive(), alerts, undecided);
+    }
+
+    static Look of(boolean lease, Optional<AlertSwitch> alerts, Supplier<Duration> undecided) {
+        boolean decisions = lease
+                && alerts.filter(AlertSwitch::on).isPresent()
+                && undecided.get().compareTo(DECIDED_WITHIN) <= 0;
+        return new Look(lease, decisions, alerts);
     }
 
     boolean hasQuorum() {

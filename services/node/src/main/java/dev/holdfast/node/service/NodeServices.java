@@ -14,6 +14,7 @@ import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +97,8 @@ public final class NodeServices implements NodeService {
         Followers followers = context.getBean(Followers.class);
         DecisionWatch watch = context.getBean(DecisionWatch.class);
         KafkaClients clients = context.getBean(KafkaClients.class);
-        agent.ifPresent(beating -> looks = () -> Look.at(watch, beating.leaseMargin()));
+        Supplier<Duration> undecided = () -> context.getBean(JournalWatch.class).undecided();
+        agent.ifPresent(beating -> looks = () -> Look.at(watch, beating.leaseMargin(), undecided));
         if (beats && config.isVoter() && config.cluster().secure()) {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }

@@ -25,7 +25,6 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.Progress;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.RegisteredSchemas;
@@ -103,19 +102,6 @@ class DecisionWatchTest {
         assertThat(told).containsExactly(FENCED);
         assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).containsExactly(
                 "decision=23 type=NodeFenced entity=b rule=R6_SILENCE b/1.1 fenced: silent for 11 s");
-    }
-
-    @Test
-    void progressCountsForALimitedTime() {
-        Duration limit = Duration.ofSeconds(15);
-        assertThat(watch.hasReadProgressWithin(limit)).isFalse();
-        put(STATE, 0, StateKey.PROGRESS, encode(TopicCatalogue.CLUSTER_STATE, new Progress(8, 23)));
-        watch.read();
-
-        nanos += limit.toNanos();
-        assertThat(watch.hasReadProgressWithin(limit)).isTrue();
-        nanos++;
-        assertThat(watch.hasReadProgressWithin(limit)).isFalse();
     }
 
     @Test
