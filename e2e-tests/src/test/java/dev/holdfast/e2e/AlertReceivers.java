@@ -37,7 +37,8 @@ final class AlertReceivers implements AutoCloseable {
                 email: {host: 127.0.0.1, port: %d, security: none, from: holdfast@example.org, to: [it@example.org]}
                 webhook: {url: 'http://127.0.0.1:%d/'}
                 noQuorumAfter: 10s
-                """.formatted(mail.getSmtp().getPort(), webhook.getAddress().getPort()));
+                """.formatted(
+                        mail.getSmtp().getPort(), webhook.getAddress().getPort()));
     }
 
     /** The messages of that state and about that subject that came both ways. */

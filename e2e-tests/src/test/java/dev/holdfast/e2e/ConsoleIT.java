@@ -54,7 +54,8 @@ class ConsoleIT {
         receivers = new AlertReceivers();
         Path file = receivers.describe(cluster.folder().resolve("alerts.yaml"));
         cluster.holdfast(ExitCode.OK, "alerts", "set", file.toString(), "--settle", "2s");
-        console = new ConsoleProcess(cluster.folder(), "--data", cluster.machines().data().toString());
+        console = new ConsoleProcess(
+                cluster.folder(), "--data", cluster.machines().data().toString());
         browser = Browser.start(cluster.folder().resolve("browser"));
         page = new ConsolePage(browser.newTab());
         page.tab().resize(1280, 860, false);
@@ -86,7 +87,8 @@ class ConsoleIT {
     void itSaysThatAllIsWellAndNamesEveryGuestAndNode() throws Exception {
         assertThat(page.text("#sentence")).startsWith("All is well");
         assertThat(cluster.holdfast(ExitCode.OK, "status", "--short")).startsWith("All is well");
-        assertThat(page.text("#row-guest-" + GUEST + "[data-on=" + cluster.owner() + "]")).contains("answers");
+        assertThat(page.text("#row-guest-" + GUEST + "[data-on=" + cluster.owner() + "]"))
+                .contains("answers");
         for (String node : cluster.machines().config().nodes()) {
             assertThat(page.text("#row-node-" + node)).contains("live");
         }
@@ -122,11 +124,22 @@ class ConsoleIT {
         somebodyIsOnIt(owner);
         assertThat(page.tab().complaints()).isEmpty();
 
-        cluster.await("the failover is told", CHECK, () -> !receivers.got("failover", "node/" + owner).isEmpty());
+        cluster.await(
+                "the failover is told",
+                CHECK,
+                () -> !receivers.got("failover", "node/" + owner).isEmpty());
         cluster.healLinks();
         cluster.start(owner);
-        cluster.await("its end is told", CHECK, () -> !receivers.got("over", "node/" + owner).isEmpty());
-        assertThat(receivers.got("failover", "node/" + owner).getFirst().get("text").asText()).contains(GUEST);
+        cluster.await(
+                "its end is told",
+                CHECK,
+                () -> !receivers.got("over", "node/" + owner).isEmpty());
+        assertThat(receivers
+                        .got("failover", "node/" + owner)
+                        .getFirst()
+                        .get("text")
+                        .asText())
+                .contains(GUEST);
     }
 
     /** A decision, and when another reader of the log had it. */
@@ -135,7 +148,8 @@ class ConsoleIT {
     private static Seen await(Timeline log, Class<?> event) {
         for (Instant end = Instant.now().plus(CHECK); Instant.now().isBefore(end); ) {
             for (Occurrence each : log.poll(Duration.ofMillis(100))) {
-                if (each instanceof Occurrence.Decided decided && event.isInstance(decided.decision().event())) {
+                if (each instanceof Occurrence.Decided decided
+                        && event.isInstance(decided.decision().event())) {
                     return new Seen(decided.decision().sequence(), Instant.now());
                 }
             }
@@ -147,9 +161,10 @@ class ConsoleIT {
         page.tab().open(console.url("/events"));
         page.use("#event-" + fenced + " summary");
         page.await("#event-" + fenced + " .why-facts");
-        String said = cluster.holdfast(ExitCode.OK, "why", String.valueOf(fenced)).replaceAll("\\s+", " ");
-        JsonNode facts = page.tab().evaluate(
-                "[...document.querySelectorAll('details[open] dd')].map(each => each.innerText)");
+        String said =
+                cluster.holdfast(ExitCode.OK, "why", String.valueOf(fenced)).replaceAll("\\s+", " ");
+        JsonNode facts =
+                page.tab().evaluate("[...document.querySelectorAll('details[open] dd')].map(each => each.innerText)");
         assertThat(facts).isNotEmpty().allSatisfy(fact -> assertThat(said).contains(fact.asText()));
 
         Path file = cluster.folder().resolve("receipt.html");
@@ -165,8 +180,12 @@ class ConsoleIT {
             page.tab().press(Tab.Key.LEFT);
         }
         page.await("#sentence", "As of");
-        String at = page.tab().evaluate("new URLSearchParams(location.search).get('at')").asText();
-        String shownOn = page.tab().evaluate("document.querySelector('[data-guest]').dataset.on").asText();
+        String at = page.tab()
+                .evaluate("new URLSearchParams(location.search).get('at')")
+                .asText();
+        String shownOn = page.tab()
+                .evaluate("document.querySelector('[data-guest]').dataset.on")
+                .asText();
         assertThat(shownOn).isEqualTo(owner);
         assertThat(cluster.holdfast(ExitCode.OK, "status", "--at", at))
                 .containsPattern(Pattern.quote(GUEST) + " +running +" + shownOn + " ");
@@ -181,7 +200,9 @@ class ConsoleIT {
         answer("nightshift", MARKUP, "Accepted");
         page.tab().open(console.url("/"));
         assertThat(page.await(need + ".claim")).contains("nightshift", MARKUP);
-        assertThat(cluster.holdfast("trouble", "claim", node, "--who", "dayshift").text()).contains("nightshift");
+        assertThat(cluster.holdfast("trouble", "claim", node, "--who", "dayshift")
+                        .text())
+                .contains("nightshift");
     }
 
     private void answer(String who, String why, String expected) throws Exception {
@@ -234,10 +255,15 @@ class ConsoleIT {
     @Test
     @Order(5)
     void aLogThatStandsStillNeverLooksWellAndEachVoterSaysSo() throws Exception {
-        assertThat(receivers.got("trouble", "cluster")).as("reports while there was a quorum").isEmpty();
+        assertThat(receivers.got("trouble", "cluster"))
+                .as("reports while there was a quorum")
+                .isEmpty();
         turnsOld("log still", cluster::cutAll);
         page.proveAccessible("console-old");
-        cluster.await("all voters report", CHECK, () -> receivers.got("trouble", "cluster").size() >= 3);
+        cluster.await(
+                "all voters report",
+                CHECK,
+                () -> receivers.got("trouble", "cluster").size() >= 3);
         page.watchFor(WELL);
         cluster.healLinks();
         page.came(WELL);
@@ -260,7 +286,8 @@ class ConsoleIT {
     }
 
     private static void within(int seconds, String what, Instant from, Instant to) {
-        System.out.printf("measured: %s: %d ms%n", what, Duration.between(from, to).toMillis());
+        System.out.printf(
+                "measured: %s: %d ms%n", what, Duration.between(from, to).toMillis());
         assertThat(Duration.between(from, to)).as(what).isLessThan(Duration.ofSeconds(seconds));
     }
 
@@ -299,11 +326,22 @@ class ConsoleIT {
                 [...document.querySelectorAll('.events > li')].find(each => each.innerText.includes('rejects')).id.slice(6)
                 """).asLong();
         assertThat(page.fetch("/why?decision=" + failed, "")).contains("rejects (masked)");
-        for (String path : List.of("/", "/guests", "/guest?name=broken", "/node?name=a", "/copies", "/events",
-                "/outages", "/act?do=stop&guest=broken", "/why?decision=" + failed, "/?at=" + Instant.now())) {
+        for (String path : List.of(
+                "/",
+                "/guests",
+                "/guest?name=broken",
+                "/node?name=a",
+                "/copies",
+                "/events",
+                "/outages",
+                "/act?do=stop&guest=broken",
+                "/why?decision=" + failed,
+                "/?at=" + Instant.now())) {
             assertThat(page.fetch(path, "")).as(path).startsWith("200").doesNotContain("marked-", MARKUP);
         }
-        assertThat(page.stream("/stream?of=/guest&name=broken")).contains("broken").doesNotContain("marked-");
+        assertThat(page.stream("/stream?of=/guest&name=broken"))
+                .contains("broken")
+                .doesNotContain("marked-");
         cluster.holdfast(ExitCode.OK, "guest", "remove", "broken");
     }
 

@@ -40,7 +40,9 @@ record ConsolePage(Tab tab) {
                 },
                 PATIENCE,
                 Duration.ofMillis(200));
-        assertThat(came).as("%s with '%s' in:%n%s", selector, part, text("body")).isTrue();
+        assertThat(came)
+                .as("%s with '%s' in:%n%s", selector, part, text("body"))
+                .isTrue();
         return found[0];
     }
 
@@ -144,10 +146,10 @@ record ConsolePage(Tab tab) {
                 String name = picture + "-" + (width == 390 ? "phone" : "wide") + (dark ? "-dark" : "");
                 tab.photograph(PICTURES.resolve(name + ".png"));
                 assertThat(strings("""
-                        axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'], preload: false})
-                          .then(found => found.violations.map(each => each.id + ': ' + each.nodes[0].html + each.nodes[0].failureSummary))"""))
-                        .as(name)
-                        .isEmpty();
+                        axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'],
+                                 resultTypes: ['violations'], preload: false})
+                          .then(found => found.violations.map(
+                            each => each.id + ': ' + each.nodes[0].html + each.nodes[0].failureSummary))""")).as(name).isEmpty();
                 assertThat(tab.evaluate("document.documentElement.scrollWidth").asInt())
                         .as(name)
                         .isLessThanOrEqualTo(width);

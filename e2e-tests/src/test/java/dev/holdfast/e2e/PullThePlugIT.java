@@ -45,7 +45,7 @@ class PullThePlugIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("bench")
     void theDatabaseComesBackElsewhereWhenItsNodeFallsSilent() throws Exception {
         pullTheOwner(true);
     }

@@ -31,7 +31,8 @@ final class TwoSites implements AutoCloseable {
         LocalCluster made = LocalCluster.create(folder.resolve("east"), Blueprint.of(3, "default"));
         east = new LocalMachines(made.folder().root(), folder.resolve("evidence"));
         assertThat(east.config().name()).isEqualTo(west.name());
-        Path file = Files.writeString(folder.resolve("sites.yaml"), """
+        Path file = Files.writeString(
+                folder.resolve("sites.yaml"), """
                 sites:
                   - {label: West, cluster: '%s', timeZone: Europe/Lisbon}
                   - {label: East, cluster: east, timeZone: Europe/Helsinki}

@@ -16,10 +16,13 @@ class ConsoleUnitTest {
     void theUnitRunsTheConsoleWithTheOneFolderThatItMayWriteAndAlwaysStartsItAgain() throws IOException {
         List<String> unit = Files.readAllLines(Path.of("../../infra/systemd/holdfast-console.service"));
         String start = "ExecStart=/usr/bin/holdfast ";
-        String command = unit.stream().filter(line -> line.startsWith(start)).findFirst().orElseThrow();
+        String command =
+                unit.stream().filter(line -> line.startsWith(start)).findFirst().orElseThrow();
 
         ParseResult parsed = Holdfast.commandLine()
-                .parseArgs(command.replace(start, "").replace("$HOLDFAST_CONSOLE_OPTIONS", "--self-signed").split(" "))
+                .parseArgs(command.replace(start, "")
+                        .replace("$HOLDFAST_CONSOLE_OPTIONS", "--self-signed")
+                        .split(" "))
                 .subcommand();
 
         assertThat(parsed.commandSpec().name()).isEqualTo("console");

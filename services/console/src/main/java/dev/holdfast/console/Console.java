@@ -177,7 +177,8 @@ public final class Console implements AutoCloseable {
 
     /** What a person opens: with the secret, if that is the way in. */
     public URI address() {
-        Optional<String> secret = onePassword.filter(_ -> way == WayIn.SECRET_ADDRESS).flatMap(one -> one.kept(""));
+        Optional<String> secret =
+                onePassword.filter(_ -> way == WayIn.SECRET_ADDRESS).flatMap(one -> one.kept(""));
         return server.address().resolve(Link.to("/", "secret", secret.orElse(null)));
     }
 

@@ -28,7 +28,8 @@ class ConsoleTest {
     Path root;
 
     private static ClusterConfig cluster(String id) {
-        return new ClusterConfig("clinic", id, new Net("127.99"), List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty());
+        return new ClusterConfig(
+                "clinic", id, new Net("127.99"), List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty());
     }
 
     /** Only the start gets the configuration, so no Kafka client is ever opened. */
@@ -37,12 +38,15 @@ class ConsoleTest {
         StateFolder state = new StateFolder(root.resolve("state"));
         Endpoint endpoint = Endpoint.of(listen, List.of("localhost"));
         return Console.ofCluster(
-                () -> Optional.of(config).filter(_ -> Thread.currentThread() == starting)
+                () -> Optional.of(config)
+                        .filter(_ -> Thread.currentThread() == starting)
                         .orElseThrow(() -> Failure.noAnswer("the cluster is off")),
                 new ClusterFolder(root),
                 new Console.Options(
                         endpoint,
-                        endpoint.isLoopback() ? Optional.empty() : Optional.of(SelfSigned.keptIn(state, endpoint.names())),
+                        endpoint.isLoopback()
+                                ? Optional.empty()
+                                : Optional.of(SelfSigned.keptIn(state, endpoint.names())),
                         state));
     }
 
@@ -58,7 +62,9 @@ class ConsoleTest {
         }
         try (Console _ = start(OPEN, "127.0.0.1:" + port)) {
             assertThat(browser.get("/").status()).isEqualTo(200);
-            assertThat(browser.get("/").body()).contains("clinic", "administrate").doesNotContain("All is well");
+            assertThat(browser.get("/").body())
+                    .contains("clinic", "administrate")
+                    .doesNotContain("All is well");
         }
     }
 
@@ -91,7 +97,8 @@ class ConsoleTest {
         new ClusterFolder(root).secrets().create(OPEN.secured(true));
         try (Console console = start(OPEN.secured(true), "127.0.0.1:0")) {
             Client browser = new Client(console.address().getPort());
-            String form = "name=nightshift&password=any&token=" + browser.get("/login").field("token");
+            String form = "name=nightshift&password=any&token="
+                    + browser.get("/login").field("token");
 
             assertThat(console.address()).hasNoQuery();
             assertThat(browser.post("/login", form).body()).contains("The cluster does not answer");
@@ -106,6 +113,7 @@ class ConsoleTest {
     @Test
     void theWayInDoesNotLeadIntoAClusterThatWasClosedOrReplacedSince() {
         assertThatThrownBy(() -> Console.requireSame(OPEN, OPEN.secured(true))).hasMessageContaining("access control");
-        assertThatThrownBy(() -> Console.requireSame(OPEN, cluster("B".repeat(22)))).hasMessageContaining("another cluster");
+        assertThatThrownBy(() -> Console.requireSame(OPEN, cluster("B".repeat(22))))
+                .hasMessageContaining("another cluster");
     }
 }

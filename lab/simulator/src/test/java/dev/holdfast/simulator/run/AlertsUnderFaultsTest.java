@@ -67,7 +67,11 @@ class AlertsUnderFaultsTest {
                 decide(input);
                 if (state.settings() != null && !state.attention().alertsOn()) {
                     read(new OperatorCommand(
-                            ENABLING, "somebody", "", Instant.EPOCH, new OperatorCommand.EnableAlerts(Duration.ofSeconds(10))));
+                            ENABLING,
+                            "somebody",
+                            "",
+                            Instant.EPOCH,
+                            new OperatorCommand.EnableAlerts(Duration.ofSeconds(10))));
                 }
                 if (!state.clock().now().equals(before) && state.liveVoters() > 0) {
                     assertThat(state.attention().troubles())
@@ -93,11 +97,16 @@ class AlertsUnderFaultsTest {
                 case AttentionEvent.AlertOrdered order -> {
                     ordered.add(order.message().kind());
                     read(new AlertReport(
-                            order.node(), order.incarnation(), order.message().id(), order.attempt(), order.attempt() > 1, "",
+                            order.node(),
+                            order.incarnation(),
+                            order.message().id(),
+                            order.attempt(),
+                            order.attempt() > 1,
+                            "",
                             Instant.EPOCH));
                 }
-                case AttentionEvent _ -> { }
-                case ClusterEvent.CommandAnswered answer when answer.commandId().equals(ENABLING) -> { }
+                case AttentionEvent _ -> {}
+                case ClusterEvent.CommandAnswered answer when answer.commandId().equals(ENABLING) -> {}
                 default -> with.add(event);
             }
         }

@@ -56,10 +56,18 @@ final class AlertChecks {
             return isPrivate
                     ? Check.ok(NAME, node, "receivers: " + receivers, "")
                     : Check.warn(
-                            NAME, node, "other users may read " + file.path(), "mode 600", "run 'chmod 600 " + file.path() + "'");
+                            NAME,
+                            node,
+                            "other users may read " + file.path(),
+                            "mode 600",
+                            "run 'chmod 600 " + file.path() + "'");
         } catch (UnusableReceivers | IOException unusable) {
             return Check.warn(
-                    NAME, node, unusable.getMessage(), "a valid file", "run './holdfast alerts set FILE' on this machine");
+                    NAME,
+                    node,
+                    unusable.getMessage(),
+                    "a valid file",
+                    "run './holdfast alerts set FILE' on this machine");
         }
     }
 }

@@ -43,7 +43,9 @@ final class TroubleList extends Verb {
         }
 
         String since() {
-            return claim == null ? null : claim.at().truncatedTo(ChronoUnit.SECONDS).toString();
+            return claim == null
+                    ? null
+                    : claim.at().truncatedTo(ChronoUnit.SECONDS).toString();
         }
 
         String why() {
@@ -68,22 +70,29 @@ final class TroubleList extends Verb {
             Attention attention = state(new StateReader(access)).attention();
             screen().list(LISTING, lines(attention));
             if (!attention.alertsOn()) {
-                screen().progress("Alerts are off, so only claims are listed. './holdfast status' shows what is not well.");
+                screen().progress(
+                                "Alerts are off, so only claims are listed. './holdfast status' shows what is not well.");
             }
             return ExitCode.OK;
         }
     }
 
     static ClusterState state(StateReader reader) {
-        return reader.read().map(PresentState::state).filter(state -> state.settings() != null).orElseThrow(
-                () -> Failure.noAnswer("the cluster has decided nothing yet. Wait until its first start is over"));
+        return reader.read()
+                .map(PresentState::state)
+                .filter(state -> state.settings() != null)
+                .orElseThrow(() ->
+                        Failure.noAnswer("the cluster has decided nothing yet. Wait until its first start is over"));
     }
 
     static List<Line> lines(Attention attention) {
         List<Line> lines = new ArrayList<>();
         attention.troubles().stream().filter(Trouble::isOpen).forEach(trouble -> {
             Subject subject = trouble.id().subject();
-            lines.add(new Line(subject, Passwords.masked(trouble.says()), attention.claim(subject).orElse(null)));
+            lines.add(new Line(
+                    subject,
+                    Passwords.masked(trouble.says()),
+                    attention.claim(subject).orElse(null)));
         });
         for (Claim claim : attention.claims()) {
             if (lines.stream().noneMatch(line -> line.subject().equals(claim.subject()))) {

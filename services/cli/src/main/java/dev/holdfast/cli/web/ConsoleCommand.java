@@ -56,7 +56,10 @@ public final class ConsoleCommand extends Verb implements TopCommand {
             description = "A host name that people type to reach it. May be repeated.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--certificate", paramLabel = "FILE", description = "Use TLS with this certificate and its chain (PEM).")
+    @Option(
+            names = "--certificate",
+            paramLabel = "FILE",
+            description = "Use TLS with this certificate and its chain (PEM).")
     private Path certificate;
 
     @Option(names = "--key", paramLabel = "FILE", description = "The private key of the certificate (PEM).")
@@ -65,7 +68,10 @@ public final class ConsoleCommand extends Verb implements TopCommand {
     @Option(names = "--self-signed", description = "Use TLS with a certificate that the console makes once and keeps.")
     private boolean selfSigned;
 
-    @Option(names = "--sites", paramLabel = "FILE", description = "Show all clusters of this file on one page. It only reads.")
+    @Option(
+            names = "--sites",
+            paramLabel = "FILE",
+            description = "Show all clusters of this file on one page. It only reads.")
     private Path sites;
 
     @Option(
@@ -122,19 +128,30 @@ public final class ConsoleCommand extends Verb implements TopCommand {
     }
 
     private void announce(Console console, Optional<String> fingerprint) {
-        String wayIn =
-                switch (console.wayIn()) {
-                    case SECRET_ADDRESS -> "Keep this address to yourself: it lets anybody in.";
-                    case PASSWORD -> "It only reads. Its password is in " + console.passwordFile().orElseThrow();
-                    case NAME_AND_PASSWORD ->
-                        "Log in with your name and password. './holdfast security user add' makes an account.";
-                };
+        String wayIn = switch (console.wayIn()) {
+            case SECRET_ADDRESS -> "Keep this address to yourself: it lets anybody in.";
+            case PASSWORD ->
+                "It only reads. Its password is in " + console.passwordFile().orElseThrow();
+            case NAME_AND_PASSWORD ->
+                "Log in with your name and password. './holdfast security user add' makes an account.";
+        };
         screen().result(
-                "The console is at " + console.address() + "\n" + wayIn
-                        + fingerprint.map(hash -> "\nSHA-256 fingerprint of its certificate: " + hash).orElse(""),
-                Fields.of("address", console.address().toString())
-                        .and("login", console.wayIn().name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                        .and("passwordFile", console.passwordFile().map(Path::toString).orElse(null))
-                        .and("fingerprint", fingerprint.orElse(null)));
+                        "The console is at " + console.address() + "\n" + wayIn
+                                + fingerprint
+                                        .map(hash -> "\nSHA-256 fingerprint of its certificate: " + hash)
+                                        .orElse(""),
+                        Fields.of("address", console.address().toString())
+                                .and(
+                                        "login",
+                                        console.wayIn()
+                                                .name()
+                                                .toLowerCase(Locale.ROOT)
+                                                .replace('_', '-'))
+                                .and(
+                                        "passwordFile",
+                                        console.passwordFile()
+                                                .map(Path::toString)
+                                                .orElse(null))
+                                .and("fingerprint", fingerprint.orElse(null)));
     }
 }

@@ -36,7 +36,9 @@ class AlertChecksTest {
     @Test
     void whileAlertsAreOnANodeNeedsAFileThatOnlyItCanRead(@TempDir Path folder) throws IOException {
         Map<String, ReceiversFile> here = Map.of("a", new ReceiversFile(new NodeFolder(folder)));
-        assertThat(AlertChecks.of(Attention.NONE, here)).extracting(Check::verdict).containsExactly(Verdict.OK);
+        assertThat(AlertChecks.of(Attention.NONE, here))
+                .extracting(Check::verdict)
+                .containsExactly(Verdict.OK);
         assertThat(AlertChecks.of(ON, here).getLast().measured()).endsWith("alerts.yaml does not exist");
 
         Path file = Files.writeString(here.get("a").path(), "webhook: {url: 'http://localhost/hook'}");

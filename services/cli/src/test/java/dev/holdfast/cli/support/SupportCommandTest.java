@@ -93,7 +93,9 @@ class SupportCommandTest {
 
     @Test
     void theReceiversOfAlertsStayOutAndTheirSecretsAreMaskedInLogs() throws IOException {
-        write("a/alerts.yaml", "email: {host: h, from: a@b, to: a@b, user: u, password: LEAK-mail}\nwebhook: {urlFile: url}");
+        write(
+                "a/alerts.yaml",
+                "email: {host: h, from: a@b, to: a@b, user: u, password: LEAK-mail}\nwebhook: {urlFile: url}");
         write("a/url", "https://chat.invalid/LEAK-hook\n");
         write("a/logs/node.log", "tried LEAK-mail and https://chat.invalid/LEAK-hook\n");
 

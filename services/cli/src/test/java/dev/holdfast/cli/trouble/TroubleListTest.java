@@ -22,28 +22,35 @@ class TroubleListTest {
 
     private static final Attention ATTENTION = Attention.NONE
             .withClaims(List.of(claim(Subject.guest("a")), claim(Subject.node("a"))))
-            .withTroubles(List.of(lost("a").opened("Node a is fenced"), lost("b"), lost("c").opened("Node c is silent")));
+            .withTroubles(List.of(
+                    lost("a").opened("Node a is fenced"), lost("b"), lost("c").opened("Node c is silent")));
 
     @Test
     void openTroublesStandFirstWithTheirClaimsAndOtherClaimsAfterThem() {
-        assertThat(TroubleList.LISTING.lines(OutputFormat.TSV, TroubleList.lines(ATTENTION))).containsExactly(
-                "SUBJECT\tWHO\tSINCE\tWHY\tTROUBLE",
-                "node/a\tnightshift\t1970-01-01T00:00:01Z\tat the rack\tNode a is fenced",
-                "node/c\t-\t-\t-\tNode c is silent",
-                "guest/a\tnightshift\t1970-01-01T00:00:01Z\tat the rack\t-");
-        assertThat(TroubleList.LISTING.lines(OutputFormat.JSON, TroubleList.lines(ATTENTION)).get(1))
+        assertThat(TroubleList.LISTING.lines(OutputFormat.TSV, TroubleList.lines(ATTENTION)))
+                .containsExactly(
+                        "SUBJECT\tWHO\tSINCE\tWHY\tTROUBLE",
+                        "node/a\tnightshift\t1970-01-01T00:00:01Z\tat the rack\tNode a is fenced",
+                        "node/c\t-\t-\t-\tNode c is silent",
+                        "guest/a\tnightshift\t1970-01-01T00:00:01Z\tat the rack\t-");
+        assertThat(TroubleList.LISTING
+                        .lines(OutputFormat.JSON, TroubleList.lines(ATTENTION))
+                        .get(1))
                 .contains("\"subject\":\"node/c\"", "\"trouble\":\"Node c is silent\"");
     }
 
     @Test
     void aSubjectIsFoundByItsNameOrAsItIsListed() {
-        ClusterState state = ClusterState.EMPTY.with(new ClusterSettings(
-                1, "cluster-1", "log-1", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "who", "why"), Map.of());
+        ClusterState state = ClusterState.EMPTY.with(
+                new ClusterSettings(
+                        1, "cluster-1", "log-1", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "who", "why"),
+                Map.of());
 
         assertThat(SubjectName.find(state, "A")).isEqualTo(Subject.node("a"));
         assertThat(SubjectName.find(state, "node/b")).isEqualTo(Subject.node("b"));
         assertThat(SubjectName.find(state, "cluster")).isEqualTo(Subject.CLUSTER);
-        assertThatThrownBy(() -> SubjectName.find(state, "guest/a")).hasMessageContaining("no node or guest is named 'guest/a'");
+        assertThatThrownBy(() -> SubjectName.find(state, "guest/a"))
+                .hasMessageContaining("no node or guest is named 'guest/a'");
     }
 
     private static Trouble lost(String node) {
@@ -52,6 +59,11 @@ class TroubleListTest {
 
     private static Claim claim(Subject subject) {
         return new Claim(
-                subject, "nightshift (proven; says root@a)", "at the rack", Instant.ofEpochMilli(1_500), Duration.ZERO, null);
+                subject,
+                "nightshift (proven; says root@a)",
+                "at the rack",
+                Instant.ofEpochMilli(1_500),
+                Duration.ZERO,
+                null);
     }
 }

@@ -17,15 +17,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DomainTest {
 
     private static final ClusterConfig PLAIN = new ClusterConfig(
-            "clinic", "AAAAAAAAAAAAAAAAAAAAAA",
+            "clinic",
+            "AAAAAAAAAAAAAAAAAAAAAA",
             new Addresses(Map.of("a", "10.77.0.1", "b", "10.77.0.2", "c", "10.77.0.3")),
-            List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty());
+            List.of("a", "b", "c"),
+            "fast",
+            Optional.empty(),
+            Optional.empty());
     private static final ClusterConfig WEST = PLAIN.inDomain(Optional.of("clinic-west"));
 
     @Test
     void theNamesOfTheNodesKeepTheDomainThroughEveryChange() {
-        ClusterConfig changed =
-                WEST.secured(true).with(List.of(new NonVoter("d", 4, "10.77.0.4"))).at(Map.of("a", "10.77.0.9"));
+        ClusterConfig changed = WEST.secured(true)
+                .with(List.of(new NonVoter("d", 4, "10.77.0.4")))
+                .at(Map.of("a", "10.77.0.9"));
 
         assertThat(changed.hostOf("d")).isEqualTo("d.clinic-west.holdfast");
         assertThat(changed.brokers()).startsWith("a.clinic-west.holdfast:19092,");

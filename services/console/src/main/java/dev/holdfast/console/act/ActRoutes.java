@@ -40,7 +40,8 @@ final class ActRoutes {
     }
 
     List<Route> all() {
-        return List.of(Route.get("/act", this::ask), Route.post("/act", this::send), Route.get("/act/answer", this::answer));
+        return List.of(
+                Route.get("/act", this::ask), Route.post("/act", this::send), Route.get("/act/answer", this::answer));
     }
 
     private Response ask(Request request) {
@@ -60,15 +61,26 @@ final class ActRoutes {
         Visitor visitor = request.visitor();
         Reading reading = readings.now();
         if (!form.cluster().equals(cluster.clusterId())) {
-            return notSent(CONFLICT, intent, visitor, "This form is of another cluster",
-                    "This console shows " + cluster.name() + ". Check the address in your browser.", "");
+            return notSent(
+                    CONFLICT,
+                    intent,
+                    visitor,
+                    "This form is of another cluster",
+                    "This console shows " + cluster.name() + ". Check the address in your browser.",
+                    "");
         }
         drafts.put(visitor.token() + form.id(), form.typed());
         return obstacle(intent, form.id(), visitor, reading).orElseGet(() -> {
             if (form.isExpired(reading.at())) {
-                String notice = "Your form was older than " + Form.VALID_FOR.toMinutes() + " minutes, so it was not sent. "
-                        + "These are the facts now: read them again.";
-                return question(CONFLICT, fresh(intent, form.id(), form.typed(), reading), visitor, reading, List.of(notice), Map.of());
+                String notice = "Your form was older than " + Form.VALID_FOR.toMinutes()
+                        + " minutes, so it was not sent. " + "These are the facts now: read them again.";
+                return question(
+                        CONFLICT,
+                        fresh(intent, form.id(), form.typed(), reading),
+                        visitor,
+                        reading,
+                        List.of(notice),
+                        Map.of());
             }
             Map<String, String> errors = form.errors(visitor, reading.at());
             if (!errors.isEmpty()) {
@@ -84,7 +96,8 @@ final class ActRoutes {
 
     private Response answer(Request request) {
         Intent intent = Intent.of(request);
-        String id = Form.idOf(request).orElseThrow(() -> Failure.badInput("This link names no command. See the page Events."));
+        String id = Form.idOf(request)
+                .orElseThrow(() -> Failure.badInput("This link names no command. See the page Events."));
         Reading reading = readings.now();
         AnswerPage page = new Answers(intent, id, reading).page(outbox.status(id));
         return show(200, page.masked(reading.secrets()::masked), intent, request.visitor());
@@ -93,21 +106,32 @@ final class ActRoutes {
     /** What is shown in the place of a question, and of sending its form. */
     private Optional<Response> obstacle(Intent intent, String id, Visitor visitor, Reading reading) {
         if (!intent.act().isOpenTo(visitor.role())) {
-            return Optional.of(notSent(FORBIDDEN, intent, visitor, "You may not do this",
-                    "You have the role " + visitor.role() + ", but this needs the role " + intent.act().role() + ".", ""));
+            return Optional.of(notSent(
+                    FORBIDDEN,
+                    intent,
+                    visitor,
+                    "You may not do this",
+                    "You have the role " + visitor.role() + ", but this needs the role "
+                            + intent.act().role() + ".",
+                    ""));
         }
         if (outbox.isTaken(id) || new Answers(intent, id, reading).isAnswered()) {
             return Optional.of(new Response.Redirect(intent.answer(id)));
         }
         return Offers.isCurrent(reading)
                 ? Optional.empty()
-                : Optional.of(notSent(CONFLICT, intent, visitor, "The console has no current data",
+                : Optional.of(notSent(
+                        CONFLICT,
+                        intent,
+                        visitor,
+                        "The console has no current data",
                         "It acts only while heartbeats arrive and are decided on. The overview shows what is wrong.",
                         intent.question(id)));
     }
 
     private Form fresh(Intent intent, String id, Typed typed, Reading reading) {
-        return new Form(intent, id, cluster.clusterId(), reading.at(), Questions.seen(intent, reading.overview()), typed);
+        return new Form(
+                intent, id, cluster.clusterId(), reading.at(), Questions.seen(intent, reading.overview()), typed);
     }
 
     private Response question(
@@ -115,24 +139,39 @@ final class ActRoutes {
         String person = names.of(visitor);
         Question question = Questions.about(form.intent(), reading, person).masked(reading.secrets()::masked);
         List<String> notices = new ArrayList<>(first);
-        new AttentionQuestions(reading.overview().state(), form.intent().subject()).others(person)
+        new AttentionQuestions(reading.overview().state(), form.intent().subject())
+                .others(person)
                 .forEach(notice -> notices.add(reading.secrets().masked(notice)));
-        return Response.html(question.isPossible() ? status : CONFLICT, Templates.render("act/question.jte", Map.of(
-                "frame", new Frame(cluster.name(), question.title(), visitor),
-                "page", QuestionPage.of(question, notices, form, errors))));
+        return Response.html(
+                question.isPossible() ? status : CONFLICT,
+                Templates.render(
+                        "act/question.jte",
+                        Map.of(
+                                "frame",
+                                new Frame(cluster.name(), question.title(), visitor),
+                                "page",
+                                QuestionPage.of(question, notices, form, errors))));
     }
 
     private Response notSent(int status, Intent intent, Visitor visitor, String title, String reason, String again) {
-        return show(status, new AnswerPage(title, "bad", List.of(reason, "Nothing was sent now."), false, again), intent, visitor);
+        return show(
+                status,
+                new AnswerPage(title, "bad", List.of(reason, "Nothing was sent now."), false, again),
+                intent,
+                visitor);
     }
 
     private Response show(int status, AnswerPage page, Intent intent, Visitor visitor) {
-        Response.Content html = Response.html(status, Templates.render("act/answer.jte", Map.of(
-                "frame", new Frame(cluster.name(), page.title(), visitor),
-                "page", page,
-                "asked", intent.toString(),
-                "subject", intent.subject().toString(),
-                "back", intent.page())));
+        Response.Content html = Response.html(
+                status,
+                Templates.render(
+                        "act/answer.jte",
+                        Map.of(
+                                "frame", new Frame(cluster.name(), page.title(), visitor),
+                                "page", page,
+                                "asked", intent.toString(),
+                                "subject", intent.subject().toString(),
+                                "back", intent.page())));
         // A longer wait leaves time to read the page and to reach its links by keyboard.
         String seconds = page.tone().isEmpty() ? "1" : "10";
         return page.waits() ? new Response.Content(status, html.type(), html.body(), Map.of("Refresh", seconds)) : html;

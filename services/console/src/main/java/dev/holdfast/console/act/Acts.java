@@ -23,7 +23,12 @@ public final class Acts {
     private final ActRoutes routes;
 
     public Acts(ClusterConfig cluster, Readings readings) {
-        this(cluster, readings, new Outbox(Acts::send, task -> Thread.ofPlatform().daemon().name("act").start(task)));
+        this(
+                cluster,
+                readings,
+                new Outbox(
+                        Acts::send,
+                        task -> Thread.ofPlatform().daemon().name("act").start(task)));
     }
 
     Acts(ClusterConfig cluster, Readings readings, Outbox outbox) {
@@ -32,7 +37,8 @@ public final class Acts {
 
     private static Operator.Answer send(Visitor visitor, OperatorCommand command) {
         try (ClusterAccess access = visitor.connect()) {
-            return new Operator(access, command.who(), command.why(), PATIENCE).ask(command.id(), command.request(), command.seen());
+            return new Operator(access, command.who(), command.why(), PATIENCE)
+                    .ask(command.id(), command.request(), command.seen());
         }
     }
 
@@ -42,13 +48,27 @@ public final class Acts {
     }
 
     public List<Button> forGuest(Reading reading, Visitor visitor, String guest) {
-        return buttons(reading, visitor, Subject.guest(guest), Stream.of(
-                Act.START, Act.CLEAR, Act.RESUME, Act.SWITCH_OVER, Act.STOP, Act.ACCEPT_LOSS, Act.RELEASE, Act.TAKE_OVER));
+        return buttons(
+                reading,
+                visitor,
+                Subject.guest(guest),
+                Stream.of(
+                        Act.START,
+                        Act.CLEAR,
+                        Act.RESUME,
+                        Act.SWITCH_OVER,
+                        Act.STOP,
+                        Act.ACCEPT_LOSS,
+                        Act.RELEASE,
+                        Act.TAKE_OVER));
     }
 
     public List<Button> forNode(Reading reading, Visitor visitor, String node) {
-        return buttons(reading, visitor, Subject.node(node), Stream.of(
-                Act.MAINTENANCE_OFF, Act.MAINTENANCE_ON, Act.CONFIRM_OFF, Act.RELEASE, Act.TAKE_OVER));
+        return buttons(
+                reading,
+                visitor,
+                Subject.node(node),
+                Stream.of(Act.MAINTENANCE_OFF, Act.MAINTENANCE_ON, Act.CONFIRM_OFF, Act.RELEASE, Act.TAKE_OVER));
     }
 
     /** "I am on it", and what can end that trouble. */
@@ -59,7 +79,11 @@ public final class Acts {
             case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
             case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK -> Stream.empty();
         };
-        return buttons(reading, visitor, subjectOf(finding), Stream.concat(Stream.of(Act.CLAIM, Act.RELEASE, Act.TAKE_OVER), remedies));
+        return buttons(
+                reading,
+                visitor,
+                subjectOf(finding),
+                Stream.concat(Stream.of(Act.CLAIM, Act.RELEASE, Act.TAKE_OVER), remedies));
     }
 
     /** What a person claims who works on that finding. */

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /** Says what became of one command. What the log shows counts more than what the console remembers. */
 final class Answers {
 
-    private static final String SAME_COMMAND = "If you ask again from here, it is the same command, and it is done once at most.";
+    private static final String SAME_COMMAND =
+            "If you ask again from here, it is the same command, and it is done once at most.";
 
     private final Intent intent;
     private final String id;
@@ -25,12 +26,15 @@ final class Answers {
         this.intent = intent;
         this.id = id;
         this.reading = reading;
-        this.state = reading.overview() == null ? ClusterState.EMPTY : reading.overview().state();
+        this.state = reading.overview() == null
+                ? ClusterState.EMPTY
+                : reading.overview().state();
     }
 
     /** Whether the reading shows that the decision maker has answered. */
     boolean isAnswered() {
-        return state.answered().contains(id) || Operator.answerAmong(reading.events(), id).isPresent();
+        return state.answered().contains(id)
+                || Operator.answerAmong(reading.events(), id).isPresent();
     }
 
     /** @param remembered empty if this process did not send the command, or has forgotten it */
@@ -41,52 +45,91 @@ final class Answers {
                 .orElse(null);
         return switch (status) {
             case Outbox.Answered(Operator.Answer answer) -> answered(answer);
-            case Outbox.Sending(var since) -> new AnswerPage("Waiting for the answer", "", List.of(
-                    (isOnTheLog() ? "The command is on the log. Waiting for the decision: " : "Writing the command to the log: ")
-                            + Math.max(0, Duration.between(since, reading.at()).toSeconds()) + " s so far."), true, "");
+            case Outbox.Sending(var since) ->
+                new AnswerPage(
+                        "Waiting for the answer",
+                        "",
+                        List.of((isOnTheLog()
+                                        ? "The command is on the log. Waiting for the decision: "
+                                        : "Writing the command to the log: ")
+                                + Math.max(
+                                        0, Duration.between(since, reading.at()).toSeconds()) + " s so far."),
+                        true,
+                        "");
             case Outbox.Unanswered(String reason) -> fromTheLog().orElseGet(() -> open(sentence(reason)));
-            case Outbox.NotWritten(String reason) -> fromTheLog().orElseGet(() ->
-                    new AnswerPage("Not written to the log", "bad", List.of(sentence(reason)), false, intent.question(id)));
-            case null -> fromTheLog().orElseGet(() -> open(
-                    "The console does not see this command on the log. It may have been restarted while it sent the command."));
+            case Outbox.NotWritten(String reason) ->
+                fromTheLog()
+                        .orElseGet(() -> new AnswerPage(
+                                "Not written to the log",
+                                "bad",
+                                List.of(sentence(reason)),
+                                false,
+                                intent.question(id)));
+            case null ->
+                fromTheLog()
+                        .orElseGet(
+                                () -> open(
+                                        "The console does not see this command on the log. "
+ + "It may have been restarted while it sent the command."));
         };
     }
 
     private Optional<AnswerPage> fromTheLog() {
         if (isAnswered()) {
-            return Optional.of(new AnswerPage("Answered earlier", "warn", List.of(
-                    "The cluster has answered this command, but the answer is not among the newest decisions.",
-                    "Find it with: holdfast events"), false, ""));
+            return Optional.of(new AnswerPage(
+                    "Answered earlier",
+                    "warn",
+                    List.of(
+                            "The cluster has answered this command, but the answer is not among the newest decisions.",
+                            "Find it with: holdfast events"),
+                    false,
+                    ""));
         }
         return isOnTheLog()
-                ? Optional.of(new AnswerPage("No answer yet", "warn", List.of(
-                        "The command is on the log. The cluster answers it, and may carry it out, when it makes decisions again.",
-                        "The overview shows what is wrong."), true, ""))
+                ? Optional.of(new AnswerPage(
+                        "No answer yet",
+                        "warn",
+                        List.of(
+                                "The command is on the log. The cluster answers it, and may carry it out, when it makes decisions again.",
+                                "The overview shows what is wrong."),
+                        true,
+                        ""))
                 : Optional.empty();
     }
 
     private boolean isOnTheLog() {
-        return reading.events().stream().anyMatch(each -> each instanceof Occurrence.Asked asked && asked.command().id().equals(id));
+        return reading.events().stream()
+                .anyMatch(each -> each instanceof Occurrence.Asked asked
+                        && asked.command().id().equals(id));
     }
 
     private AnswerPage open(String reason) {
         return new AnswerPage(
-                "No answer yet", "warn", List.of(reason, "It may still be carried out.", SAME_COMMAND), true, intent.question(id));
+                "No answer yet",
+                "warn",
+                List.of(reason, "It may still be carried out.", SAME_COMMAND),
+                true,
+                intent.question(id));
     }
 
     private AnswerPage answered(Operator.Answer answer) {
         if (!answer.accepted()) {
-            return new AnswerPage("Refused", "bad", List.of(quoted(answer), "Nothing was changed."), false, intent.question(null));
+            return new AnswerPage(
+                    "Refused", "bad", List.of(quoted(answer), "Nothing was changed."), false, intent.question(null));
         }
-        return intent.act() == Act.TEST_ALERT ? testAlert(answer) : new AnswerPage("Accepted", "ok", List.of(quoted(answer)), false, "");
+        return intent.act() == Act.TEST_ALERT
+                ? testAlert(answer)
+                : new AnswerPage("Accepted", "ok", List.of(quoted(answer)), false, "");
     }
 
     private AnswerPage testAlert(Operator.Answer answer) {
         Stream<AlertResult> decided = reading.events().stream()
-                .flatMap(each -> each instanceof Occurrence.Decided it && it.decision().event() instanceof AlertAnswered(var result)
+                .flatMap(each -> each instanceof Occurrence.Decided it
+                                && it.decision().event() instanceof AlertAnswered(var result)
                         ? Stream.of(result)
                         : Stream.empty());
-        Optional<AlertResult> found = Stream.concat(decided, Stream.ofNullable(state.attention().lastResult()))
+        Optional<AlertResult> found = Stream.concat(
+                        decided, Stream.ofNullable(state.attention().lastResult()))
                 .filter(result -> id.equals(result.commandId()))
                 .findFirst();
         if (found.isPresent()) {
@@ -94,18 +137,34 @@ final class Answers {
             String report = "Node " + result.node() + " reports: " + result.detail();
             // A message counts as sent if one receiver took it. Only the detail names those that did not.
             if (result.sent() && !result.reachedAll()) {
-                return new AnswerPage("The test alert did not reach all receivers", "warn", List.of(report), false, intent.question(null));
+                return new AnswerPage(
+                        "The test alert did not reach all receivers",
+                        "warn",
+                        List.of(report),
+                        false,
+                        intent.question(null));
             }
             return result.sent()
-                    ? new AnswerPage("The test alert went out", "ok", List.of(report, "Check that it has arrived."), false, "")
+                    ? new AnswerPage(
+                            "The test alert went out", "ok", List.of(report, "Check that it has arrived."), false, "")
                     : new AnswerPage("The test alert failed", "bad", List.of(report), false, intent.question(null));
         }
         boolean isUnderWay = !state.answered().contains(id)
-                || state.attention().outbox().stream().anyMatch(delivery -> id.equals(delivery.message().commandId()));
+                || state.attention().outbox().stream()
+                        .anyMatch(delivery -> id.equals(delivery.message().commandId()));
         return isUnderWay
-                ? new AnswerPage("Waiting for the result of the test", "", List.of(quoted(answer), "This can take a minute."), true, "")
-                : new AnswerPage("The result of the test is unknown", "warn", List.of(
-                        quoted(answer), "The result is not among the newest decisions."), false, intent.question(null));
+                ? new AnswerPage(
+                        "Waiting for the result of the test",
+                        "",
+                        List.of(quoted(answer), "This can take a minute."),
+                        true,
+                        "")
+                : new AnswerPage(
+                        "The result of the test is unknown",
+                        "warn",
+                        List.of(quoted(answer), "The result is not among the newest decisions."),
+                        false,
+                        intent.question(null));
     }
 
     private static String quoted(Operator.Answer answer) {

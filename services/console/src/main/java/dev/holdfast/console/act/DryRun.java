@@ -19,8 +19,11 @@ record DryRun(ClusterState after, List<Event> events) {
     static DryRun of(ClusterState state, OperatorCommand.Request request) {
         OperatorCommand command = new OperatorCommand("dry run", "console", "", Instant.EPOCH, request);
         Position nowhere = new Position(TopicCatalogue.OPERATOR_COMMANDS.name(), 0);
-        DecisionMaker.Outcome outcome = DecisionMaker.decide(state, new Input(nowhere, false, request.target(), command));
-        return new DryRun(outcome.state(), outcome.decisions().stream().map(Decision::event).toList());
+        DecisionMaker.Outcome outcome =
+                DecisionMaker.decide(state, new Input(nowhere, false, request.target(), command));
+        return new DryRun(
+                outcome.state(),
+                outcome.decisions().stream().map(Decision::event).toList());
     }
 
     CommandAnswered answer() {

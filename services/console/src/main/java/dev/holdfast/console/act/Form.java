@@ -35,8 +35,12 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
         Intent intent = Intent.of(request);
         try {
             return new Form(
-                    intent, idOf(request).orElseThrow(), request.parameter("cluster").orElseThrow(),
-                    Instant.parse(request.parameter("made").orElseThrow()), SeenFields.from(request), Typed.of(request));
+                    intent,
+                    idOf(request).orElseThrow(),
+                    request.parameter("cluster").orElseThrow(),
+                    Instant.parse(request.parameter("made").orElseThrow()),
+                    SeenFields.from(request),
+                    Typed.of(request));
         } catch (NoSuchElementException | IllegalArgumentException | DateTimeException damaged) {
             throw Failure.badInput("This form is incomplete, so nothing was sent. Open the question again.");
         }
@@ -67,7 +71,8 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
     Map<String, String> errors(Visitor visitor, Instant now) {
         Map<String, String> errors = new LinkedHashMap<>();
         Act act = intent.act();
-        if (act == Act.SWITCH_OVER && (typed.choice().isEmpty() || typed.choice().length() > Typed.LONGEST_NAME)) {
+        if (act == Act.SWITCH_OVER
+                && (typed.choice().isEmpty() || typed.choice().length() > Typed.LONGEST_NAME)) {
             errors.put("choice", "Choose a node.");
         }
         if (act == Act.SILENCE && silence(now).isEmpty()) {
@@ -76,7 +81,8 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
         if (act == Act.CONFIRM_OFF && !typed.confirm().equalsIgnoreCase(intent.name())) {
             errors.put("confirm", "Type the name of the node that you saw without power: " + intent.name());
         }
-        textError("reason", typed.why(), act.needsReason(), Typed.LONGEST_REASON).ifPresent(text -> errors.put("why", text));
+        textError("reason", typed.why(), act.needsReason(), Typed.LONGEST_REASON)
+                .ifPresent(text -> errors.put("why", text));
         if (visitor.name().isEmpty()) {
             textError("name", typed.who(), true, Typed.LONGEST_NAME).ifPresent(text -> errors.put("who", text));
         }
@@ -92,7 +98,8 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
 
     private Optional<Duration> silence(Instant now) {
         try {
-            return Optional.of(Duration.between(now, Instant.parse(typed.choice())).truncatedTo(ChronoUnit.SECONDS))
+            return Optional.of(
+                            Duration.between(now, Instant.parse(typed.choice())).truncatedTo(ChronoUnit.SECONDS))
                     .filter(time -> time.isPositive() && time.compareTo(LONGEST_SILENCE) <= 0);
         } catch (DateTimeException noTime) {
             return Optional.empty();
@@ -102,7 +109,13 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
     /** The command of a form without errors. */
     OperatorCommand command(Visitor visitor, Instant now) {
         String who = visitor.name().isEmpty() ? typed.who() : visitor.name();
-        return new OperatorCommand(id, who, typed.why(), now, request(intent, typed.choice(), silence(now).orElse(null)), seen);
+        return new OperatorCommand(
+                id,
+                who,
+                typed.why(),
+                now,
+                request(intent, typed.choice(), silence(now).orElse(null)),
+                seen);
     }
 
     /**

@@ -28,26 +28,34 @@ final class GuestQuestions {
 
     Question start() {
         List<String> facts = new ArrayList<>();
-        Recovery.of(DryRun.of(state, new OperatorCommand.RequestStart(name)), name).ifPresent(facts::add);
+        Recovery.of(DryRun.of(state, new OperatorCommand.RequestStart(name)), name)
+                .ifPresent(facts::add);
         facts.add("The cluster keeps " + name + " running from now on.");
         return Question.of("Start " + name + "?", facts, "Start " + name);
     }
 
     Question stop() {
-        List<String> nodes = guest.runners().stream().map(Runner::node).distinct().toList();
-        return Question.of("Stop " + name + "?", List.of(
-                nodes.isEmpty()
-                        ? name + " does not run now. The cluster no longer tries to start it."
-                        : name + " stops on node " + String.join(", ", nodes) + ". Its users lose the service.",
-                "It stays stopped until a person starts it. Its data is kept."), "Stop " + name);
+        List<String> nodes =
+                guest.runners().stream().map(Runner::node).distinct().toList();
+        return Question.of(
+                "Stop " + name + "?",
+                List.of(
+                        nodes.isEmpty()
+                                ? name + " does not run now. The cluster no longer tries to start it."
+                                : name + " stops on node " + String.join(", ", nodes) + ". Its users lose the service.",
+                        "It stays stopped until a person starts it. Its data is kept."),
+                "Stop " + name);
     }
 
     Question switchOver() {
         String from = ((GuestPhase.Running) guest.phase()).runner().node();
         List<Question.Choice> choices = new ArrayList<>();
         List<String> refusals = new ArrayList<>();
-        for (String node : state.settings().nodes().stream().filter(other -> !other.equals(from)).toList()) {
-            var answer = DryRun.of(state, new OperatorCommand.Switchover(name, node)).answer();
+        for (String node : state.settings().nodes().stream()
+                .filter(other -> !other.equals(from))
+                .toList()) {
+            var answer =
+                    DryRun.of(state, new OperatorCommand.Switchover(name, node)).answer();
             if (answer.accepted()) {
                 choices.add(new Question.Choice(node, "To node " + node));
             } else {
@@ -58,25 +66,31 @@ final class GuestQuestions {
             return Question.impossible("No node can take " + name + " now", refusals);
         }
         List<String> facts = new ArrayList<>(List.of(
-                name + " stops on node " + from + ", its last changes are copied, and it starts on the node that you choose.",
+                name + " stops on node " + from
+                        + ", its last changes are copied, and it starts on the node that you choose.",
                 "It does not answer meanwhile. No data is lost."));
         facts.addAll(refusals);
-        return new Question("Switch " + name + " over to another node?", facts, "", choices, "Switch " + name + " over");
+        return new Question(
+                "Switch " + name + " over to another node?", facts, "", choices, "Switch " + name + " over");
     }
 
     Question clear() {
         List<String> facts = new ArrayList<>();
         facts.add(name + " is in error: " + ((GuestPhase.Errored) guest.phase()).reason() + ".");
-        Recovery.of(DryRun.of(state, new OperatorCommand.ClearGuest(name)), name).ifPresent(facts::add);
+        Recovery.of(DryRun.of(state, new OperatorCommand.ClearGuest(name)), name)
+                .ifPresent(facts::add);
         facts.add("Fix the cause first, or the error comes back.");
         return Question.of("Clear the error of " + name + "?", facts, "Clear the error");
     }
 
     Question resume() {
         Replication.Hold hold = guest.replication().hold();
-        return Question.of("Resume the replication of " + name + "?", List.of(
-                hold.who() + " paused it" + (hold.why().isBlank() ? "" : ": " + hold.why()) + ".",
-                name + " is copied to other nodes again while it runs."), "Resume replication");
+        return Question.of(
+                "Resume the replication of " + name + "?",
+                List.of(
+                        hold.who() + " paused it" + (hold.why().isBlank() ? "" : ": " + hold.why()) + ".",
+                        name + " is copied to other nodes again while it runs."),
+                "Resume replication");
     }
 
     Question acceptLoss() {
@@ -89,9 +103,13 @@ final class GuestQuestions {
             // An accepted loss stays in force, and would be that of a snapshot which nobody was shown.
             return Question.impossible("Accepting a loss would not start " + name + " now", facts);
         }
-        return new Question("Start " + name + " without its newest data?", facts,
-                "This cannot be undone. " + name + " goes on from snapshot " + SnapshotText.of(promotion.get().minimum())
+        return new Question(
+                "Start " + name + " without its newest data?",
+                facts,
+                "This cannot be undone. " + name + " goes on from snapshot "
+                        + SnapshotText.of(promotion.get().minimum())
                         + ", and newer data is never merged into it. To lose nothing, bring back the node that has that data.",
-                List.of(), "Accept the loss and start " + name);
+                List.of(),
+                "Accept the loss and start " + name);
     }
 }

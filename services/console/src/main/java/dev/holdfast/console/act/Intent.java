@@ -13,12 +13,14 @@ record Intent(Act act, Subject subject) {
 
     /** @throws Failure if the request names no act, or one that cannot be done to its subject */
     static Intent of(Request request) {
-        Subject subject = request.parameter("guest").map(Subject::guest)
+        Subject subject = request.parameter("guest")
+                .map(Subject::guest)
                 .or(() -> request.parameter("node").map(Subject::node))
                 .orElse(Subject.CLUSTER);
         return request.parameter("do")
                 .flatMap(Act::named)
-                .filter(act -> act.appliesTo(subject.kind()) && NAME.matcher(subject.name()).matches())
+                .filter(act -> act.appliesTo(subject.kind())
+                        && NAME.matcher(subject.name()).matches())
                 .map(act -> new Intent(act, subject))
                 .orElseThrow(() -> Failure.badInput("This link names no act. Use a button of the overview."));
     }

@@ -31,10 +31,14 @@ final class NodeQuestions {
     }
 
     Question beginMaintenance() {
-        ClusterState after = DryRun.of(state, new OperatorCommand.BeginMaintenance(name)).after();
+        ClusterState after =
+                DryRun.of(state, new OperatorCommand.BeginMaintenance(name)).after();
         List<String> here = guestsHere();
-        List<String> moving = here.stream().filter(guest -> after.guests().get(guest).move() != null).toList();
-        List<String> staying = here.stream().filter(guest -> !moving.contains(guest)).toList();
+        List<String> moving = here.stream()
+                .filter(guest -> after.guests().get(guest).move() != null)
+                .toList();
+        List<String> staying =
+                here.stream().filter(guest -> !moving.contains(guest)).toList();
         List<String> facts = new ArrayList<>();
         if (here.isEmpty()) {
             facts.add("No guest runs on node " + name + ".");
@@ -50,16 +54,21 @@ final class NodeQuestions {
     }
 
     Question endMaintenance() {
-        ClusterState after = DryRun.of(state, new OperatorCommand.EndMaintenance(name)).after();
+        ClusterState after =
+                DryRun.of(state, new OperatorCommand.EndMaintenance(name)).after();
         List<String> returning = after.guests().values().stream()
-                .filter(guest -> guest.move() != null && name.equals(guest.move().to()))
+                .filter(guest ->
+                        guest.move() != null && name.equals(guest.move().to()))
                 .map(GuestState::name)
                 .toList();
-        return Question.of("End the maintenance of node " + name + "?", List.of(
-                "Node " + name + " takes guests again" + (node.isLive() ? "." : " when it is back."),
-                returning.isEmpty()
-                        ? "No guest moves now."
-                        : "Moves back to it, and stops for that move: " + some(returning) + "."), "End maintenance");
+        return Question.of(
+                "End the maintenance of node " + name + "?",
+                List.of(
+                        "Node " + name + " takes guests again" + (node.isLive() ? "." : " when it is back."),
+                        returning.isEmpty()
+                                ? "No guest moves now."
+                                : "Moves back to it, and stops for that move: " + some(returning) + "."),
+                "End maintenance");
     }
 
     Question confirmOff() {
@@ -70,40 +79,53 @@ final class NodeQuestions {
                 .orElse("The last heartbeat of node " + name + " is older than those that the console has read."));
         facts.add(proof(silent));
         List<String> affected = state.guests().values().stream()
-                .filter(guest -> guest.mayRunOn(name) || Recovery.promotion(run, guest.name()).isPresent())
+                .filter(guest -> guest.mayRunOn(name)
+                        || Recovery.promotion(run, guest.name()).isPresent())
                 .map(GuestState::name)
                 .toList();
         facts.add("If you confirm, the node counts as fenced at once."
                 + (affected.isEmpty() ? " No guest starts because of it." : ""));
-        affected.stream().limit(GUESTS_NAMED)
+        affected.stream()
+                .limit(GUESTS_NAMED)
                 .forEach(guest -> facts.add(Recovery.of(run, guest).orElse(guest + " counts as stopped.")));
         if (affected.size() > GUESTS_NAMED) {
             facts.add((affected.size() - GUESTS_NAMED) + " more guests are affected.");
         }
-        return new Question("Is node " + name + " powered off?", facts,
+        return new Question(
+                "Is node " + name + " powered off?",
+                facts,
                 "Confirm only if you have seen that the machine has no power. If it is still on, its guests may run "
                         + "twice, and both copies write data.",
-                List.of(), "Node " + name + " is off");
+                List.of(),
+                "Node " + name + " is off");
     }
 
     /** When the heartbeats of the other voters fence the node without a person. */
     private String proof(Optional<Duration> silent) {
-        if (node.liveness() == Liveness.STOPPED && state.frozen() == null && guestsHere().isEmpty()) {
+        if (node.liveness() == Liveness.STOPPED
+                && state.frozen() == null
+                && guestsHere().isEmpty()) {
             return "It was stopped in an orderly way, so the log does not fence it.";
         }
-        long witnesses = state.settings().voters().stream().filter(voter -> state.node(voter).isLive()).count();
+        long witnesses = state.settings().voters().stream()
+                .filter(voter -> state.node(voter).isLive())
+                .count();
         if (witnesses < Majority.WITNESSES) {
             return "The log cannot prove that it is off: that takes " + Majority.WITNESSES + " other live voters.";
         }
         Duration limit = node.silence().plus(state.settings().timing().margin());
         return silent.filter(age -> age.compareTo(limit) < 0)
-                .map(age -> "You can wait: the log proves by itself that it is off in about " + Span.of(limit.minus(age)) + ".")
+                .map(age -> "You can wait: the log proves by itself that it is off in about "
+                        + Span.of(limit.minus(age)) + ".")
                 .orElse("You can wait: the log proves by itself that it is off once " + Majority.WITNESSES
                         + " other voters have seen it silent for " + Span.of(limit) + ".");
     }
 
     private List<String> guestsHere() {
-        return state.guests().values().stream().filter(guest -> guest.mayRunOn(name)).map(GuestState::name).toList();
+        return state.guests().values().stream()
+                .filter(guest -> guest.mayRunOn(name))
+                .map(GuestState::name)
+                .toList();
     }
 
     private static String some(List<String> guests) {

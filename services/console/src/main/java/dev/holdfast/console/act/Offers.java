@@ -25,7 +25,9 @@ final class Offers {
                 && reading.problem().isEmpty()
                 && overview.state().settings() != null
                 && ClusterHealth.isCurrent(overview.state(), overview.age())
-                && overview.undecided().compareTo(overview.state().settings().timing().lease()) < 0;
+                && overview.undecided()
+                                .compareTo(overview.state().settings().timing().lease())
+                        < 0;
     }
 
     static boolean exists(Subject subject, ClusterState state) {
@@ -66,8 +68,10 @@ final class Offers {
             case SWITCH_OVER -> guest.isWanted() && guest.phase() instanceof GuestPhase.Running && guest.move() == null;
             case CLEAR -> inError;
             case RESUME -> guest.replication().isPaused();
-            case ACCEPT_LOSS -> guest.isWanted() && guest.waiting() != null
-                    && guest.waiting().reason().contains("accept the loss");
+            case ACCEPT_LOSS ->
+                guest.isWanted()
+                        && guest.waiting() != null
+                        && guest.waiting().reason().contains("accept the loss");
             default -> false;
         };
     }
@@ -76,10 +80,11 @@ final class Offers {
         return switch (act) {
             case MAINTENANCE_ON -> !node.maintenance() && node.incarnation() != null;
             case MAINTENANCE_OFF -> node.maintenance();
-            case CONFIRM_OFF -> switch (node.liveness()) {
-                case SUSPECT, LAPSED, STOPPED -> true;
-                case ABSENT, LIVE, FENCED -> false;
-            };
+            case CONFIRM_OFF ->
+                switch (node.liveness()) {
+                    case SUSPECT, LAPSED, STOPPED -> true;
+                    case ABSENT, LIVE, FENCED -> false;
+                };
             default -> false;
         };
     }

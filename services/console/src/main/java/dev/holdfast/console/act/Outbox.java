@@ -56,7 +56,9 @@ final class Outbox {
 
     /** Whether that id is being sent or is answered. */
     boolean isTaken(String id) {
-        return status(id).filter(known -> known instanceof Sending || known instanceof Answered).isPresent();
+        return status(id)
+                .filter(known -> known instanceof Sending || known instanceof Answered)
+                .isPresent();
     }
 
     /** Does nothing if its id is taken. */
@@ -65,7 +67,10 @@ final class Outbox {
             return;
         }
         if (sending.size() >= MOST_AT_ONCE) {
-            end(command.id(), new NotWritten(MOST_AT_ONCE + " other commands still wait for their answers. Try again in a minute"));
+            end(
+                    command.id(),
+                    new NotWritten(
+                            MOST_AT_ONCE + " other commands still wait for their answers. Try again in a minute"));
             return;
         }
         sending.put(command.id(), new Sending(command.at()));
@@ -88,9 +93,13 @@ final class Outbox {
     /** A retry that is not written does not take back an attempt that may have been. */
     private synchronized void end(String id, Status status) {
         sending.remove(id);
-        boolean mayBeWritten = ended.get(id).filter(Unanswered.class::isInstance).isPresent();
-        ended.put(id, mayBeWritten && status instanceof NotWritten(String reason)
-                ? new Unanswered("the last try was not written (" + reason + "), but an earlier one may have been")
-                : status);
+        boolean mayBeWritten =
+                ended.get(id).filter(Unanswered.class::isInstance).isPresent();
+        ended.put(
+                id,
+                mayBeWritten && status instanceof NotWritten(String reason)
+                        ? new Unanswered(
+                                "the last try was not written (" + reason + "), but an earlier one may have been")
+                        : status);
     }
 }

@@ -13,14 +13,28 @@ import java.util.Map;
  * @param back where "Cancel" leads
  */
 public record QuestionPage(
-        Question question, List<String> notices, Map<String, String> hidden, Typed typed, Map<String, String> errors,
-        boolean needsReason, boolean hurts, String nameToType, String back) {
+        Question question,
+        List<String> notices,
+        Map<String, String> hidden,
+        Typed typed,
+        Map<String, String> errors,
+        boolean needsReason,
+        boolean hurts,
+        String nameToType,
+        String back) {
 
     static QuestionPage of(Question question, List<String> notices, Form form, Map<String, String> errors) {
         Act act = form.intent().act();
         return new QuestionPage(
-                question, notices, form.hiddenFields(), form.typed(), errors, act.needsReason(), act.hurts(),
-                act == Act.CONFIRM_OFF ? form.intent().name() : "", form.intent().page());
+                question,
+                notices,
+                form.hiddenFields(),
+                form.typed(),
+                errors,
+                act.needsReason(),
+                act.hurts(),
+                act == Act.CONFIRM_OFF ? form.intent().name() : "",
+                form.intent().page());
     }
 
     /** Whether it is the first field with an error, where the cursor is put. */

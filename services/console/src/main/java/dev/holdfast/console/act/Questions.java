@@ -17,10 +17,13 @@ final class Questions {
         Overview overview = reading.overview();
         ClusterState state = overview.state();
         if (!Offers.fits(intent, state, person)) {
-            return Question.impossible("Not possible now: " + intent.act().label(), List.of(
-                    Offers.exists(intent.subject(), state)
-                            ? "The state of " + intent.subject() + " does not allow it any more. Go back to see that state."
-                            : "This cluster has no " + intent.subject() + "."));
+            return Question.impossible(
+                    "Not possible now: " + intent.act().label(),
+                    List.of(
+                            Offers.exists(intent.subject(), state)
+                                    ? "The state of " + intent.subject()
+                                            + " does not allow it any more. Go back to see that state."
+                                    : "This cluster has no " + intent.subject() + "."));
         }
         String name = intent.name();
         AttentionQuestions attention = new AttentionQuestions(state, intent.subject());
@@ -45,6 +48,8 @@ final class Questions {
 
     static Seen seen(Intent intent, Overview overview) {
         return SeenRule.of(
-                overview.state(), Form.request(intent, null, null), node -> overview.beats().of(node).map(LastBeats.Beat::beat));
+                overview.state(),
+                Form.request(intent, null, null),
+                node -> overview.beats().of(node).map(LastBeats.Beat::beat));
     }
 }

@@ -14,7 +14,9 @@ final class Recovery {
     private Recovery() {}
 
     static Optional<PromoteReplica> promotion(DryRun run, String guest) {
-        return run.events(PromoteReplica.class).filter(order -> order.guest().equals(guest)).findFirst();
+        return run.events(PromoteReplica.class)
+                .filter(order -> order.guest().equals(guest))
+                .findFirst();
     }
 
     /** Empty if the act does not start the guest, and it does not wait either. */

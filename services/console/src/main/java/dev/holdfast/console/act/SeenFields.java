@@ -35,11 +35,13 @@ final class SeenFields {
                 form.parameter("seen-cluster").orElseThrow(),
                 form.parameter("seen-incarnation")
                         .map(incarnation -> new Seen.Node(
-                                Incarnation.parse(incarnation), Duration.parse(form.parameter("seen-heartbeat").orElseThrow())))
+                                Incarnation.parse(incarnation),
+                                Duration.parse(form.parameter("seen-heartbeat").orElseThrow())))
                         .orElse(null),
                 form.parameter("seen-epoch")
                         .map(epoch -> new Seen.Guest(
-                                Long.parseLong(epoch), form.parameter("seen-node").orElse(null),
+                                Long.parseLong(epoch),
+                                form.parameter("seen-node").orElse(null),
                                 form.parameter("seen-snapshot").orElse(null),
                                 form.parameter("seen-loss").map(Duration::parse).orElse(null)))
                         .orElse(null));

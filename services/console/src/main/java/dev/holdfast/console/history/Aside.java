@@ -51,7 +51,8 @@ final class Aside<T> {
      */
     synchronized Known<T> look(Instant now, Object version, UnaryOperator<T> work) {
         // A clock that was set back must not make the pause longer.
-        boolean pauses = now.isBefore(notBefore) && !now.plus(PAUSE_AFTER_FAILURE).isBefore(notBefore);
+        boolean pauses =
+                now.isBefore(notBefore) && !now.plus(PAUSE_AFTER_FAILURE).isBefore(notBefore);
         if (!queued && !pauses && !Objects.equals(version, known.version())) {
             Known<T> before = known;
             queued = queue.offer(() -> run(now, version, before, work));

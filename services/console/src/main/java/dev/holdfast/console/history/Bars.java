@@ -43,21 +43,28 @@ public final class Bars {
     }
 
     static Lane masked(Lane lane, Secrets secrets) {
-        return new Lane(lane.name(), lane.guest(), lane.spans().stream()
-                .map(span -> new Span(span.from(), span.to(), span.kind(), secrets.masked(span.says())))
-                .toList());
+        return new Lane(
+                lane.name(),
+                lane.guest(),
+                lane.spans().stream()
+                        .map(span -> new Span(span.from(), span.to(), span.kind(), secrets.masked(span.says())))
+                        .toList());
     }
 
     /** The last span is the present state, and stays as it is. */
     private static List<Span> joined(List<Span> spans, Duration least) {
         List<Span> joined = new ArrayList<>();
-        for (int first = 0, next = 1; first < spans.size(); first = next, next = first + 1) {
+        int next = 0;
+        while (next < spans.size()) {
+            int first = next++;
             Instant limit = spans.get(first).from().plus(least);
             while (next < spans.size() - 1 && spans.get(next).to().isBefore(limit)) {
                 next++;
             }
             List<Span> group = spans.subList(first, next);
-            Span worst = group.stream().max(Comparator.comparing(span -> BETTER_TO_WORSE.indexOf(span.kind()))).get();
+            Span worst = group.stream()
+                    .max(Comparator.comparing(span -> BETTER_TO_WORSE.indexOf(span.kind())))
+                    .get();
             String more = group.size() == 1 ? "" : " (the worst of " + group.size() + " states)";
             String says = worst.says() + more;
             joined.add(new Span(group.getFirst().from(), group.getLast().to(), worst.kind(), says));
@@ -81,8 +88,11 @@ public final class Bars {
         for (int i = 0; i < spans.size(); i++) {
             Span span = spans.get(i);
             bars.add(new Bar(
-                    percent(edges[i]), percent(edges[i + 1] - edges[i]),
-                    "is-" + span.kind().name().toLowerCase(Locale.ROOT), says(lane, span), inWords(lane, span)));
+                    percent(edges[i]),
+                    percent(edges[i + 1] - edges[i]),
+                    "is-" + span.kind().name().toLowerCase(Locale.ROOT),
+                    says(lane, span),
+                    inWords(lane, span)));
         }
         return bars;
     }
@@ -90,8 +100,11 @@ public final class Bars {
     /** The lane for people who do not see it. */
     public static String inWords(Lane lane) {
         int leftOut = Math.max(0, lane.spans().size() - MOST_IN_WORDS);
-        return lane.spans().stream().skip(leftOut).map(span -> inWords(lane, span)).collect(Collectors.joining(
-                "; ", lane.name() + ": " + (leftOut == 0 ? "" : leftOut + " earlier states, then "), ""));
+        return lane.spans().stream()
+                .skip(leftOut)
+                .map(span -> inWords(lane, span))
+                .collect(Collectors.joining(
+                        "; ", lane.name() + ": " + (leftOut == 0 ? "" : leftOut + " earlier states, then "), ""));
     }
 
     private static String inWords(Lane lane, Span span) {

@@ -25,7 +25,11 @@ final class FoldQueue implements AutoCloseable {
     private final Semaphore waiting = new Semaphore(MOST_WAITING);
     private final Semaphore aside = new Semaphore(MOST_ASIDE);
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("console-history").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 

@@ -59,14 +59,16 @@ final class HistoryRoutes {
             return html("history/whyAnswer.jte", explained(request, true));
         } catch (Failure failure) {
             // htmx does not show an answer that has the status of an error.
-            String again = Link.to("/why", "decision", request.parameter("decision").orElse(null));
+            String again =
+                    Link.to("/why", "decision", request.parameter("decision").orElse(null));
             return html("history/whyFailed.jte", Map.of("message", failure.getMessage(), "again", again));
         }
     }
 
     private Map<String, Object> explained(Request request, boolean isPart) {
         WhyAnswer answer = explain(request);
-        Secrets secrets = past.secrets(answer.explanation().chain().stream().map(Told::decision).toList());
+        Secrets secrets = past.secrets(
+                answer.explanation().chain().stream().map(Told::decision).toList());
         return Map.of("answer", answer, "secrets", secrets, "isPart", isPart);
     }
 
@@ -91,7 +93,10 @@ final class HistoryRoutes {
         String older = found.size() > rows.size()
                 ? Link.to("/outages", "guest", guest, "before", rows.getLast().number())
                 : "";
-        return page("history/outagesPage.jte", "Outages", request,
+        return page(
+                "history/outagesPage.jte",
+                "Outages",
+                request,
                 Map.of("outages", new OutageList(guest, rows, ""), "older", older));
     }
 
@@ -100,26 +105,32 @@ final class HistoryRoutes {
     }
 
     private static Scope scope(Request request) {
-        return request.parameter("guest").map(guest -> Scope.of("/guest", guest, request))
+        return request.parameter("guest")
+                .map(guest -> Scope.of("/guest", guest, request))
                 .or(() -> request.parameter("node").map(node -> Scope.of("/node", node, request)))
                 .orElseGet(() -> Scope.of("/", null, request));
     }
 
     private Response receipt(Request request) {
-        String subject = number(request, "event").map(String::valueOf)
+        String subject = number(request, "event")
+                .map(String::valueOf)
                 .or(() -> request.parameter("guest"))
                 .orElseThrow(() -> Failure.badInput("Name an outage, like /receipt?event=42. /outages lists them."));
         Receipt receipt = past.ask(source -> source.history(note -> {}).receipt(subject))
-                .orElseThrow(() -> Failure.badInput(
-                        "No finished outage found for '" + subject + "'. /outages lists them."));
+                .orElseThrow(
+                        () -> Failure.badInput("No finished outage found for '" + subject + "'. /outages lists them."));
         Secrets secrets = past.ask(source -> ReceiptSecrets.of(source.history(note -> {}), receipt));
         String disposition = request.parameter("download").isPresent() ? "attachment" : "inline";
         return new Response.Content(
                 200,
                 "text/html; charset=utf-8",
-                ReceiptPage.of(receipt, cluster, ZoneId.systemDefault(), secrets).getBytes(StandardCharsets.UTF_8),
-                Map.of("Content-Security-Policy", RECEIPT_POLICY,
-                        "Content-Disposition", disposition + "; filename=\"outage-" + receipt.number() + ".html\""));
+                ReceiptPage.of(receipt, cluster, ZoneId.systemDefault(), secrets)
+                        .getBytes(StandardCharsets.UTF_8),
+                Map.of(
+                        "Content-Security-Policy",
+                        RECEIPT_POLICY,
+                        "Content-Disposition",
+                        disposition + "; filename=\"outage-" + receipt.number() + ".html\""));
     }
 
     private static Optional<Long> number(Request request, String name) {

@@ -54,7 +54,10 @@ public final class JournalPast implements Past, AutoCloseable {
     private final Newest<Long, Aside<Lanes>> outageLanes = new Newest<>(KEPT_OUTAGE_LANES);
 
     JournalPast(
-            String cluster, Supplier<JournalSource> sources, Supplier<GrowingJournal> journals, Readings readings,
+            String cluster,
+            Supplier<JournalSource> sources,
+            Supplier<GrowingJournal> journals,
+            Readings readings,
             FoldQueue queue) {
         this.queue = queue;
         this.cluster = cluster;
@@ -103,7 +106,8 @@ public final class JournalPast implements Past, AutoCloseable {
             return kept;
         }
         Moment folded = ask(source -> MomentFold.at(source, moment, reading));
-        boolean isFinal = folded.later() != null || isCurrent(reading) && moment.isBefore(reading.at().minus(SKEW));
+        boolean isFinal = folded.later() != null
+                || isCurrent(reading) && moment.isBefore(reading.at().minus(SKEW));
         return isFinal ? moments.get(key, () -> folded) : folded;
     }
 
@@ -115,7 +119,9 @@ public final class JournalPast implements Past, AutoCloseable {
             // What has to be masked is not known yet.
             return new Timeline(scope, read.from(), read.to(), List.of(), "", Aside.READING, read.newest());
         }
-        List<Lanes.Lane> lanes = read.lanes().stream().map(lane -> Bars.masked(lane, reading.secrets())).toList();
+        List<Lanes.Lane> lanes = read.lanes().stream()
+                .map(lane -> Bars.masked(lane, reading.secrets()))
+                .toList();
         return new Timeline(scope, read.from(), read.to(), lanes, read.leftOut(), read.note(), read.newest());
     }
 
@@ -152,10 +158,12 @@ public final class JournalPast implements Past, AutoCloseable {
         Followed followed = hour.look(reading).value();
         Lanes recent = followed.lanes();
         boolean isRecent = !from.isBefore(followed.drawn().from());
-        Known<Lanes> known = outageLanes.get(outage.number(), () -> new Aside<>(queue)).look(
-                reading.at(),
-                recent.to().isBefore(to) ? recent.to() : to,
-                before -> Bars.drawable((isRecent ? recent : folded(from, to)).between(from, to)));
+        Known<Lanes> known = outageLanes
+                .get(outage.number(), () -> new Aside<>(queue))
+                .look(
+                        reading.at(),
+                        recent.to().isBefore(to) ? recent.to() : to,
+                        before -> Bars.drawable((isRecent ? recent : folded(from, to)).between(from, to)));
         return known.value() == null
                 ? new Timeline(scope, from, to, List.of(), "", known.note(), newest(followed, reading))
                 : drawn(scope, known.value(), outages.note(), newest(followed, reading));
@@ -192,7 +200,8 @@ public final class JournalPast implements Past, AutoCloseable {
             return new OutageList(guest, List.of(), recent.note());
         }
         Long gaps = recent.value().gaps();
-        Known<List<Row>> older = olderOutages.get(guest, () -> new Aside<>(queue))
+        Known<List<Row>> older = olderOutages
+                .get(guest, () -> new Aside<>(queue))
                 .look(reading.at(), gaps, before -> lookUp(guest, Objects.requireNonNullElse(before, List.of())));
         List<Row> seen = recent.value().outages().stream()
                 .filter(row -> guest == null || row.guest().equals(guest))
@@ -211,10 +220,17 @@ public final class JournalPast implements Past, AutoCloseable {
 
     /** The newest outages with a number between the two, newest first. */
     static List<Row> outages(JournalSource source, String guest, long after, long before, int most) {
-        return source.history(note -> {})
-                .receipts(end -> end.sequence() > after && end.sequence() < before
-                        && (guest == null || end.event().entity().equals(guest)), most)
-                .reversed().stream().map(Row::of).toList();
+        return source
+                .history(note -> {})
+                .receipts(
+                        end -> end.sequence() > after
+                                && end.sequence() < before
+                                && (guest == null || end.event().entity().equals(guest)),
+                        most)
+                .reversed()
+                .stream()
+                .map(Row::of)
+                .toList();
     }
 
     private static List<Row> newestOf(List<Row> some, List<Row> others) {
@@ -229,7 +245,9 @@ public final class JournalPast implements Past, AutoCloseable {
         if (followed == null) {
             return known.note();
         }
-        String until = followed.lanes() == null ? "" : " Shown up to " + Times.full(followed.lanes().to()) + ".";
+        String until = followed.lanes() == null
+                ? ""
+                : " Shown up to " + Times.full(followed.lanes().to()) + ".";
         if (!known.problem().isEmpty()) {
             return known.note().replaceFirst("\\.?$", ".") + until;
         }

@@ -65,7 +65,9 @@ final class MomentFold {
                         : Optional.empty())
                 .filter(moment::isBefore)
                 .orElse(null);
-        List<Occurrence> shown = Stream.concat(events.stream(), before(first, present)).limit(MOST_EVENTS).toList();
+        List<Occurrence> shown = Stream.concat(events.stream(), before(first, present))
+                .limit(MOST_EVENTS)
+                .toList();
         return new Moment(moment, folded.overview(), folded.entry(), shown, earlier, later);
     }
 
@@ -74,8 +76,8 @@ final class MomentFold {
             throw Failure.badInput("The journal is empty or has no retained checkpoint.");
         }
         if (past.peek().recordedAt().isAfter(moment)) {
-            throw Failure.badInput("The journal starts at " + Times.full(past.peek().recordedAt())
-                    + ". Choose a later time than " + Times.full(moment) + ".");
+            throw Failure.badInput("The journal starts at "
+                    + Times.full(past.peek().recordedAt()) + ". Choose a later time than " + Times.full(moment) + ".");
         }
     }
 
@@ -103,7 +105,8 @@ final class MomentFold {
         for (int turns = 0; turns < TURNS_AHEAD && past.hasNext(); turns++) {
             Past.Turn turn = past.next();
             reach(turn);
-            if (turn.decisions().stream().anyMatch(each -> Lanes.isNews(each.decision().event()))) {
+            if (turn.decisions().stream()
+                    .anyMatch(each -> Lanes.isNews(each.decision().event()))) {
                 return Optional.of(reached);
             }
         }
@@ -116,7 +119,8 @@ final class MomentFold {
 
     private static Stream<Occurrence> before(Past.Turn first, Reading present) {
         return present.events().stream().filter(News::is).filter(event -> switch (event) {
-            case Occurrence.Decided decided -> decided.decision().sequence() <= first.before().decisions();
+            case Occurrence.Decided decided ->
+                decided.decision().sequence() <= first.before().decisions();
             case Occurrence.Asked asked -> asked.at().isBefore(first.recordedAt());
         });
     }

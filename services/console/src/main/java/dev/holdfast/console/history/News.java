@@ -11,7 +11,8 @@ final class News {
     private News() {}
 
     static boolean is(Occurrence event) {
-        return !(event instanceof Occurrence.Decided decided) || Lanes.isNews(decided.decision().event());
+        return !(event instanceof Occurrence.Decided decided)
+                || Lanes.isNews(decided.decision().event());
     }
 
     static Optional<Occurrence.Decided> newest(Reading reading) {

@@ -37,7 +37,8 @@ public record Endpoint(InetSocketAddress address, List<String> names) {
                     + ", such as " + DEFAULT + ", 0.0.0.0:8443 or [::1]:8443");
         }
         InetAddress host = resolved(parts.group(1));
-        List<String> names = new ArrayList<>(moreNames.stream().map(Endpoint::checkedName).toList());
+        List<String> names =
+                new ArrayList<>(moreNames.stream().map(Endpoint::checkedName).toList());
         if (!host.isAnyLocalAddress()) {
             names.add(parts.group(1));
         }

@@ -57,7 +57,8 @@ record PemIdentity(List<X509Certificate> chain, PrivateKey key) {
         try {
             for (Object object : objects(file)) {
                 Object found = object instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : object;
-                PrivateKey key = found instanceof PrivateKeyInfo info ? new JcaPEMKeyConverter().getPrivateKey(info) : null;
+                PrivateKey key =
+                        found instanceof PrivateKeyInfo info ? new JcaPEMKeyConverter().getPrivateKey(info) : null;
                 if (key != null && SIGNATURES.containsKey(key.getAlgorithm())) {
                     return key;
                 }

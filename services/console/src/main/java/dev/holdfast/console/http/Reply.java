@@ -25,10 +25,14 @@ final class Reply {
             "Content-Security-Policy",
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
                     + "form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
-            "X-Content-Type-Options", "nosniff",
-            "Referrer-Policy", "no-referrer",
-            "Cross-Origin-Resource-Policy", "same-origin",
-            "Cache-Control", "no-store");
+            "X-Content-Type-Options",
+            "nosniff",
+            "Referrer-Policy",
+            "no-referrer",
+            "Cross-Origin-Resource-Policy",
+            "same-origin",
+            "Cache-Control",
+            "no-store");
 
     private static final int COMPRESS_FROM_BYTES = 1024;
     private static final int PIECE_BYTES = 64 * 1024;
@@ -133,7 +137,8 @@ final class Reply {
 
     /** The JDK's own limit counts the whole answer, which would end streams. An interrupt closes a blocked channel. */
     private void inTime(Write write) throws IOException {
-        Future<?> alarm = timer.schedule(Thread.currentThread()::interrupt, writeWithin.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> alarm =
+                timer.schedule(Thread.currentThread()::interrupt, writeWithin.toMillis(), TimeUnit.MILLISECONDS);
         try {
             write.run();
         } finally {

@@ -42,7 +42,8 @@ final class Router {
         Visitor[] visitor = {null};
         Response response;
         try {
-            response = isForUs(exchange) ? answer(Call.read(exchange), exchange.getRequestMethod(), visitor) : otherHost();
+            response =
+                    isForUs(exchange) ? answer(Call.read(exchange), exchange.getRequestMethod(), visitor) : otherHost();
         } catch (RuntimeException failed) {
             response = errorPage(failed, exchange.getRequestURI().getPath(), visitor[0]);
         }
@@ -69,8 +70,10 @@ final class Router {
             throw wrongMethod();
         }
         if (call.isPost() && !call.header("Sec-Fetch-Site").equals("same-origin")) {
-            throw new Refusal(403, "The form was not sent from a page of this console, or the browser is too old to "
-                    + "say so. Nothing was changed.");
+            throw new Refusal(
+                    403,
+                    "The form was not sent from a page of this console, or the browser is too old to "
+                            + "say so. Nothing was changed.");
         }
         if (StaticFiles.owns(call.path()) && !call.isPost()) {
             return StaticFiles.read(call.path());
@@ -116,7 +119,8 @@ final class Router {
 
     private Response errorPage(RuntimeException failed, String path, Visitor visitor) {
         return switch (failed) {
-            case Refusal refusal when refusal.status() == 405 -> {
+            case Refusal refusal
+            when refusal.status() == 405 -> {
                 Response.Content page = errorPage(405, refusal.getMessage(), visitor);
                 yield new Response.Content(405, page.type(), page.body(), Map.of("Allow", allowed(path)));
             }
@@ -146,14 +150,13 @@ final class Router {
     }
 
     private Response.Content errorPage(int status, String message, Visitor visitor) {
-        String title =
-                switch (status) {
-                    case 401 -> "Not logged in";
-                    case 404 -> "Not found";
-                    case 500 -> "Error";
-                    case 503 -> "No answer";
-                    default -> "Refused";
-                };
+        String title = switch (status) {
+            case 401 -> "Not logged in";
+            case 404 -> "Not found";
+            case 500 -> "Error";
+            case 503 -> "No answer";
+            default -> "Refused";
+        };
         Map<String, Object> parameters = new HashMap<>(Map.of("cluster", cluster, "title", title, "message", message));
         parameters.put("visitor", visitor);
         return Response.html(status, Templates.render("http/error.jte", parameters));

@@ -63,7 +63,8 @@ public final class SelfSigned {
                             subject,
                             pair.getPublic())
                     .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives))
-                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+                    .addExtension(
+                            Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
             pem.writeObject(new JcaPKCS8Generator(pair.getPrivate(), null));
             pem.writeObject(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate())));
         } catch (IOException | GeneralSecurityException | OperatorCreationException impossible) {

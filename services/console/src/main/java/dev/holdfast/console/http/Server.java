@@ -31,7 +31,8 @@ public final class Server implements AutoCloseable {
     private final HttpServer http;
     private final Duration writeWithin;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().factory());
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().factory());
     private boolean isStarted;
 
     private Server(Endpoint endpoint, HttpServer http, Duration writeWithin) {
@@ -58,7 +59,8 @@ public final class Server implements AutoCloseable {
     }
 
     static Server bind(Endpoint endpoint, Optional<ServerCertificate> certificate, Duration writeWithin) {
-        String address = endpoint.address().getHostString() + ":" + endpoint.address().getPort();
+        String address =
+                endpoint.address().getHostString() + ":" + endpoint.address().getPort();
         if (certificate.isEmpty() && !endpoint.isLoopback()) {
             throw Failure.badInput("--listen " + address + ": other machines can reach this address, and without TLS "
                     + "they could read passwords. Add --certificate and --key, or --self-signed");
@@ -92,8 +94,8 @@ public final class Server implements AutoCloseable {
 
     /** Of the first page; it ends with a slash. */
     public URI address() {
-        return URI.create((http instanceof HttpsServer ? "https" : "http") + "://" + endpoint.names().getFirst() + ":"
-                + port() + "/");
+        return URI.create((http instanceof HttpsServer ? "https" : "http") + "://"
+                + endpoint.names().getFirst() + ":" + port() + "/");
     }
 
     @Override

@@ -38,7 +38,8 @@ public final class ServerCertificate {
     /** SHA-256, as browsers show it. */
     public String fingerprint() {
         try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(current().chain().getFirst().getEncoded());
+            byte[] hash = MessageDigest.getInstance("SHA-256")
+                    .digest(current().chain().getFirst().getEncoded());
             return HexFormat.ofDelimiter(":").withUpperCase().formatHex(hash);
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has SHA-256", impossible);

@@ -27,8 +27,8 @@ public record StateFolder(Path root) {
             }
             return file;
         } catch (IOException unwritable) {
-            throw Failure.failed("cannot write " + file + ": " + Reason.of(unwritable)
-                    + ". Name a folder of your own with --state");
+            throw Failure.failed(
+                    "cannot write " + file + ": " + Reason.of(unwritable) + ". Name a folder of your own with --state");
         }
     }
 

@@ -29,7 +29,8 @@ final class StaticFiles {
         Matcher file = FILE.matcher(path);
         boolean isLibrary = path.startsWith("/webjars/");
         if (file.matches() && TYPES.containsKey(file.group(1))) {
-            try (InputStream in = StaticFiles.class.getResourceAsStream((isLibrary ? "/META-INF/resources" : "") + path)) {
+            try (InputStream in =
+                    StaticFiles.class.getResourceAsStream((isLibrary ? "/META-INF/resources" : "") + path)) {
                 if (in != null) {
                     // The path of a library holds its version.
                     Map<String, String> headers = isLibrary ? Map.of("Cache-Control", "max-age=604800") : Map.of();

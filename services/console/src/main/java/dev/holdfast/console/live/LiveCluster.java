@@ -30,7 +30,8 @@ public final class LiveCluster implements Readings, AutoCloseable {
     private final ClusterConfig config;
     private final Supplier<ClusterAccess> connect;
     private final LiveState state = new LiveState(System::nanoTime, InstantSource.system());
-    private final Thread thread = Thread.ofPlatform().name("live-cluster").daemon().unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().name("live-cluster").daemon().unstarted(this::run);
     private volatile boolean closed;
 
     private LiveCluster(ClusterConfig config, Supplier<ClusterAccess> connect) {
@@ -108,13 +109,17 @@ public final class LiveCluster implements Readings, AutoCloseable {
     }
 
     private boolean isUndecided() {
-        return state.snapshot().filter(read -> read.undecided().compareTo(RENEW_AFTER) > 0).isPresent();
+        return state.snapshot()
+                .filter(read -> read.undecided().compareTo(RENEW_AFTER) > 0)
+                .isPresent();
     }
 
     /** The message of the outermost cause that was written for people, as a sentence. */
     static String sentence(RuntimeException failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
-            if (cause instanceof Failure && cause.getMessage() != null && !cause.getMessage().isEmpty()) {
+            if (cause instanceof Failure
+                    && cause.getMessage() != null
+                    && !cause.getMessage().isEmpty()) {
                 String text = cause.getMessage();
                 return Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
             }

@@ -37,6 +37,7 @@ final class LiveState implements Readings {
     private volatile String fault = Reading.STARTING;
     /** Null until the nodes have been asked. */
     private volatile List<Finding> reported;
+
     private volatile Map<String, Outage> measured = Map.of();
 
     /**
@@ -64,8 +65,11 @@ final class LiveState implements Readings {
         Optional<LogFold.Snapshot> snapshot = fold.snapshot();
         snapshot.ifPresent(read -> {
             OptionalLong before = known == null ? OptionalLong.empty() : known.freshAt();
-            known = new Known(read, known == null ? now : known.firstAt(),
-                    fold.isStateBehind() ? before : watch.freshAt(), secrets(read));
+            known = new Known(
+                    read,
+                    known == null ? now : known.firstAt(),
+                    fold.isStateBehind() ? before : watch.freshAt(),
+                    secrets(read));
         });
         fault = snapshot.isPresent() ? "" : NO_DECISIONS;
         isFolding = snapshot.isEmpty() || fold.isStateBehind();
@@ -73,10 +77,13 @@ final class LiveState implements Readings {
 
     /** Most batches hold only heartbeats, and leave state and events the same objects. */
     private Secrets secrets(LogFold.Snapshot read) {
-        if (known != null && known.snapshot().state() == read.state() && known.snapshot().recent() == read.recent()) {
+        if (known != null
+                && known.snapshot().state() == read.state()
+                && known.snapshot().recent() == read.recent()) {
             return known.secrets();
         }
-        return (known == null ? Secrets.NONE : known.secrets()).with(read.recent().decisions(), read.state());
+        return (known == null ? Secrets.NONE : known.secrets())
+                .with(read.recent().decisions(), read.state());
     }
 
     /** The log will be read again from the start. Until that is complete, the last state stays, and grows old. */
@@ -126,8 +133,14 @@ final class LiveState implements Readings {
                 ? Duration.ofNanos(now - last.freshAt().getAsLong())
                 : BeatTail.byClocks(read.newestBeatAt(), at, Duration.ofNanos(now - last.firstAt()));
         boolean isSilent = age == null || age.compareTo(SILENT_AFTER) >= 0;
-        Overview overview = new Overview(read.state(), read.beats(), age, read.undecided(), outages(read),
-                read.recent().failures(), findings == null ? List.of() : findings);
+        Overview overview = new Overview(
+                read.state(),
+                read.beats(),
+                age,
+                read.undecided(),
+                outages(read),
+                read.recent().failures(),
+                findings == null ? List.of() : findings);
         return new Reading(
                 at, overview, read.recent().events(), problem.isEmpty() && isSilent ? SILENT : problem, last.secrets());
     }

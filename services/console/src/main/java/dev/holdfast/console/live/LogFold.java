@@ -41,6 +41,7 @@ final class LogFold {
     private boolean hasNewEntities;
     /** Null while it has to be made again, as is {@link #digest}. */
     private LastBeats lastBeats;
+
     private RecentEvents.Digest digest;
     private Instant newestBeatAt;
     private long journalledBeat = -1;
@@ -52,7 +53,10 @@ final class LogFold {
      * @param newestBeatAt wall clock of the newest heartbeat's record; null if there is none
      */
     record Snapshot(
-            ClusterState state, LastBeats beats, Instant newestBeatAt, Duration undecided,
+            ClusterState state,
+            LastBeats beats,
+            Instant newestBeatAt,
+            Duration undecided,
             RecentEvents.Digest recent) {}
 
     void take(Batch batch) {
@@ -75,13 +79,16 @@ final class LogFold {
                     add(new LastBeats.Beat(beat, message.origin().offset()));
                     newestBeatAt = message.origin().recordedAt();
                 }
-                case JournalInput input when input.at().topic().equals(NODE_HEARTBEATS.name()) ->
+                case JournalInput input
+                when input.at().topic().equals(NODE_HEARTBEATS.name()) ->
                     journalledBeat = input.at().offset();
-                case JournalDecision entry -> journalledDecision = entry.decision().sequence();
-                default -> Occurrence.of(message).ifPresent(occurrence -> {
-                    events.add(occurrence);
-                    digest = null;
-                });
+                case JournalDecision entry ->
+                    journalledDecision = entry.decision().sequence();
+                default ->
+                    Occurrence.of(message).ifPresent(occurrence -> {
+                        events.add(occurrence);
+                        digest = null;
+                    });
             }
         }
     }

@@ -43,20 +43,24 @@ final class LogReader implements AutoCloseable {
             open();
         }
         ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-        records.partitions().forEach(each -> next.put(each, records.records(each).getLast().offset() + 1));
+        records.partitions()
+                .forEach(each -> next.put(each, records.records(each).getLast().offset() + 1));
         List<Received> decoded = decode(records);
         if (decoded.stream().anyMatch(LogReader::hasUnknownSchema)) {
             access.registeredSchemas().ifPresent(access::use);
             decoded = decode(records);
         }
-        return new Batch(decoded, LogFold.TOPICS.stream()
-                .filter(topic -> consumer.currentLag(partition(topic)).orElse(1) <= 0)
-                .collect(Collectors.toSet()));
+        return new Batch(
+                decoded,
+                LogFold.TOPICS.stream()
+                        .filter(topic -> consumer.currentLag(partition(topic)).orElse(1) <= 0)
+                        .collect(Collectors.toSet()));
     }
 
     private void open() {
         consumer = access.consumer(SETTINGS);
-        List<TopicPartition> partitions = LogFold.TOPICS.stream().map(LogReader::partition).toList();
+        List<TopicPartition> partitions =
+                LogFold.TOPICS.stream().map(LogReader::partition).toList();
         consumer.assign(partitions);
         if (next.isEmpty()) {
             Map<TopicPartition, Long> begins = consumer.beginningOffsets(partitions);

@@ -27,7 +27,11 @@ public record Reading(Instant at, Overview overview, List<Occurrence> events, St
 
     /** With the secrets of its own state and events only. */
     public Reading(Instant at, Overview overview, List<Occurrence> events, String problem) {
-        this(at, overview, events, problem,
+        this(
+                at,
+                overview,
+                events,
+                problem,
                 overview == null ? Secrets.NONE : Secrets.NONE.with(decisions(events), overview.state()));
     }
 

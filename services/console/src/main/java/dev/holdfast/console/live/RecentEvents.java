@@ -28,7 +28,9 @@ final class RecentEvents {
      * @param outages without how long each guest was silent
      */
     record Digest(
-            List<Occurrence> events, List<Decision> decisions, Map<String, HealthFacts.Failure> failures,
+            List<Occurrence> events,
+            List<Decision> decisions,
+            Map<String, HealthFacts.Failure> failures,
             Map<String, LastOutages.Outage> outages) {}
 
     void add(Occurrence occurrence) {
@@ -40,7 +42,9 @@ final class RecentEvents {
     }
 
     Digest digest() {
-        List<Decision> decisions = decided.stream().map(each -> ((Occurrence.Decided) each).decision()).toList();
+        List<Decision> decisions = decided.stream()
+                .map(each -> ((Occurrence.Decided) each).decision())
+                .toList();
         LastFailures failures = new LastFailures();
         LastOutages outages = new LastOutages();
         for (Decision decision : decisions) {
@@ -57,7 +61,10 @@ final class RecentEvents {
         List<Occurrence> merged = new ArrayList<>();
         while (merged.size() < RECORDS && !(decisions.isEmpty() && commands.isEmpty())) {
             boolean isCommand = decisions.isEmpty()
-                    || !commands.isEmpty() && commands.getLast().at().isAfter(decisions.getLast().at());
+                    || !commands.isEmpty()
+                            && commands.getLast()
+                                    .at()
+                                    .isAfter(decisions.getLast().at());
             merged.add((isCommand ? commands : decisions).removeLast());
         }
         return List.copyOf(merged);

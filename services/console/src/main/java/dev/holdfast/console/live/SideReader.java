@@ -84,7 +84,8 @@ final class SideReader implements Runnable {
                 () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()),
                 Thread::startVirtualThread);
         List<SlowDisk> disks = SlowDisks.of(config);
-        return Stream.concat(disks.stream().map(SlowDisk::finding), certificates.join().stream()).toList();
+        return Stream.concat(disks.stream().map(SlowDisk::finding), certificates.join().stream())
+                .toList();
     }
 
     private void measure(RecentEvents.Digest recent) {

@@ -31,7 +31,8 @@ public final class LeastRights {
         Path password = folder.secrets().passwordOf(ClusterSecrets.AUDITOR);
         boolean isNamed = environment.containsKey("HOLDFAST_USER") || environment.containsKey("HOLDFAST_PASSWORD_FILE");
         return config.secure() && !isNamed && Files.isReadable(password)
-                ? Optional.of(new Credentials.NameAndPassword(ClusterSecrets.AUDITOR, password, authority(config, folder)))
+                ? Optional.of(
+                        new Credentials.NameAndPassword(ClusterSecrets.AUDITOR, password, authority(config, folder)))
                 : Optional.empty();
     }
 
@@ -40,7 +41,8 @@ public final class LeastRights {
         Path ofCluster = folder.secrets().authority();
         return Stream.concat(
                         Stream.of(ofCluster),
-                        config.nodes().stream().map(node -> folder.node(node).secrets().authority()))
+                        config.nodes().stream()
+                                .map(node -> folder.node(node).secrets().authority()))
                 .filter(Files::isReadable)
                 .max(Comparator.comparingLong(LeastRights::version))
                 .orElse(ofCluster);

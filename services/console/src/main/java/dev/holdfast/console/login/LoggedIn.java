@@ -33,7 +33,8 @@ record LoggedIn(Sessions sessions, String key, String name, String token) implem
     public ClusterAccess connect() {
         Session session = sessions.find(key).orElseThrow(() -> Failure.failed("Your session has ended. Log in again."));
         String password = session.password()
-                .orElseThrow(() -> Failure.failed("The console was restarted. Log in again before you change anything."));
+                .orElseThrow(
+                        () -> Failure.failed("The console was restarted. Log in again before you change anything."));
         Proof proof = sessions.prove(session);
         sessions.apply(key, proof);
         return switch (proof) {

@@ -58,7 +58,9 @@ public final class LoginGate implements Gate {
     @Override
     public Response pass(Call call, Function<Visitor, Response> routes) {
         Optional<LoggedIn> visitor = call.cookie(SESSION_COOKIE).flatMap(cookie -> LoggedIn.of(sessions, cookie));
-        if (way == WayIn.SECRET_ADDRESS && !call.isPost() && !call.parameter("secret").isEmpty()) {
+        if (way == WayIn.SECRET_ADDRESS
+                && !call.isPost()
+                && !call.parameter("secret").isEmpty()) {
             return bySecret(call, visitor);
         }
         if (call.path().equals(LOGIN)) {
@@ -69,7 +71,9 @@ public final class LoginGate implements Gate {
         }
         boolean isPage = !call.isPost() && call.wantsPage();
         boolean needsPassword = actingPaths.contains(call.path());
-        if (isPage && visitor.filter(known -> known.hasPassword() || !needsPassword).isEmpty()) {
+        if (isPage
+                && visitor.filter(known -> known.hasPassword() || !needsPassword)
+                        .isEmpty()) {
             return new Response.Redirect(Link.to(LOGIN, "next", call.target()));
         }
         return routes.apply(
@@ -82,10 +86,14 @@ public final class LoginGate implements Gate {
             return form(call, 403, "The secret in this address is wrong.", false);
         }
         String path = call.target().split("\\?", 2)[0];
-        String query = call.target().substring(path.length() + 1).replaceAll("(^|&)secret=[^&]*", "").replaceFirst("^&", "");
+        String query = call.target()
+                .substring(path.length() + 1)
+                .replaceAll("(^|&)secret=[^&]*", "")
+                .replaceFirst("^&", "");
         String next = local(query.isEmpty() ? path : path + "?" + query);
         // Other tabs keep their stream and their forms.
-        Optional<String> earlier = visitor.flatMap(known -> sessions.find(known.key())).flatMap(Session::password);
+        Optional<String> earlier =
+                visitor.flatMap(known -> sessions.find(known.key())).flatMap(Session::password);
         Map<String, String> cookie =
                 earlier.equals(Optional.of(secret)) ? Map.of() : begin(call, "", secret, Optional.of(role));
         return isFromAnotherSite(call) ? onward(next, cookie) : Response.seeOther(next, cookie);
@@ -112,9 +120,11 @@ public final class LoginGate implements Gate {
             return form(call, 403, "This form is too old, or your browser refuses cookies. Try again.", false);
         }
         call.requireToken(Tokens.ofForms(call.cookie(FORM_COOKIE).orElseThrow()));
-        String name = way == WayIn.PASSWORD ? "" : call.parameter("name").strip().toLowerCase(Locale.ROOT);
+        String name =
+                way == WayIn.PASSWORD ? "" : call.parameter("name").strip().toLowerCase(Locale.ROOT);
         String password = call.parameter("password").strip();
-        Proof proof = attempts.run(call.client(), name, () -> sessions.accounts().prove(name, password));
+        Proof proof =
+                attempts.run(call.client(), name, () -> sessions.accounts().prove(name, password));
         return switch (proof) {
             case Proof.Proven(Role role) -> enter(call, visitor, begin(call, name, password, Optional.of(role)));
             case Proof.RoleUnknown _ -> enter(call, visitor, begin(call, name, password, Optional.empty()));
@@ -147,17 +157,23 @@ public final class LoginGate implements Gate {
     }
 
     private Response form(Call call, int status, String notice, boolean isClusterSilent) {
-        String cookie = call.cookie(FORM_COOKIE).filter(sent -> sent.matches("[\\w-]{32}")).orElseGet(Tokens::random);
+        String cookie = call.cookie(FORM_COOKIE)
+                .filter(sent -> sent.matches("[\\w-]{32}"))
+                .orElseGet(Tokens::random);
         LoginForm form =
                 new LoginForm(way, Tokens.ofForms(cookie), next(call), call.parameter("name"), notice, isClusterSilent);
         Response.Content page =
                 Response.html(status, Templates.render("login/form.jte", Map.of("cluster", cluster, "form", form)));
-        return new Response.Content(status, page.type(), page.body(),
+        return new Response.Content(
+                status,
+                page.type(),
+                page.body(),
                 Map.of(SET_COOKIE, call.setCookie(FORM_COOKIE, cookie, Sessions.LIFETIME.toSeconds())));
     }
 
     private Response onward(String next, Map<String, String> cookie) {
-        Response.Content page = Response.html(Templates.render("login/onward.jte", Map.of("cluster", cluster, "next", next)));
+        Response.Content page =
+                Response.html(Templates.render("login/onward.jte", Map.of("cluster", cluster, "next", next)));
         Map<String, String> headers = new HashMap<>(cookie);
         headers.put("Refresh", "0; url=" + next);
         return new Response.Content(page.status(), page.type(), page.body(), headers);

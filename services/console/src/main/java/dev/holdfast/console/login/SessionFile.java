@@ -36,8 +36,15 @@ record SessionFile(StateFolder state, String label) {
                 if (fields.length < FIELDS) {
                     throw new IOException("a line is too short");
                 }
-                sessions.put(fields[0], new Session(
-                        fields[4], Role.valueOf(fields[1]), Instant.parse(fields[2]), fields[3], Optional.empty(), Instant.MIN));
+                sessions.put(
+                        fields[0],
+                        new Session(
+                                fields[4],
+                                Role.valueOf(fields[1]),
+                                Instant.parse(fields[2]),
+                                fields[3],
+                                Optional.empty(),
+                                Instant.MIN));
             }
             return sessions;
         } catch (NoSuchFileException none) {
@@ -67,7 +74,9 @@ record SessionFile(StateFolder state, String label) {
             if (sessions.isEmpty()) {
                 Files.deleteIfExists(state.root().resolve(name()));
             } else {
-                state.replace(name(), sessions.entrySet().stream().map(SessionFile::line).collect(Collectors.joining()));
+                state.replace(
+                        name(),
+                        sessions.entrySet().stream().map(SessionFile::line).collect(Collectors.joining()));
             }
         } catch (IOException unwritable) {
             boolean isRemoved = state.root().resolve(name()).toFile().delete();
@@ -77,7 +86,13 @@ record SessionFile(StateFolder state, String label) {
 
     private static String line(Map.Entry<String, Session> entry) {
         Session session = entry.getValue();
-        return String.join(" ", entry.getKey(), session.role().name(), session.end().toString(), session.passwordHash(),
-                session.name()) + "\n";
+        return String.join(
+                        " ",
+                        entry.getKey(),
+                        session.role().name(),
+                        session.end().toString(),
+                        session.passwordHash(),
+                        session.name())
+                + "\n";
     }
 }

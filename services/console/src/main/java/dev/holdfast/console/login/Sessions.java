@@ -55,21 +55,30 @@ public final class Sessions {
     synchronized String begin(String name, String password, Optional<Role> role) {
         byKey.entrySet().stream()
                 .filter(entry -> entry.getValue().name().equals(name))
-                .sorted(Map.Entry.comparingByValue(Comparator.comparing(Session::end).reversed()))
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(Session::end).reversed()))
                 .skip(MOST_OF_A_NAME - 1)
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(byKey::remove);
         String cookie = Tokens.random();
         Instant now = clock.instant();
-        byKey.put(Tokens.hash(cookie), new Session(name, role.orElse(Role.LOOK), now.plus(LIFETIME), Tokens.hash(password),
-                Optional.of(password), now.plus(role.isPresent() ? PROVE_EVERY : RETRY_AFTER)));
+        byKey.put(
+                Tokens.hash(cookie),
+                new Session(
+                        name,
+                        role.orElse(Role.LOOK),
+                        now.plus(LIFETIME),
+                        Tokens.hash(password),
+                        Optional.of(password),
+                        now.plus(role.isPresent() ? PROVE_EVERY : RETRY_AFTER)));
         file.write(byKey);
         return cookie;
     }
 
     Optional<Session> find(String key) {
-        return Optional.ofNullable(byKey.get(key)).filter(session -> clock.instant().isBefore(session.end()));
+        return Optional.ofNullable(byKey.get(key))
+                .filter(session -> clock.instant().isBefore(session.end()));
     }
 
     synchronized void end(String key) {
@@ -85,7 +94,10 @@ public final class Sessions {
             if (find(key).isEmpty()) {
                 end(key);
             } else if (!session.due().isAfter(clock.instant())) {
-                List<?> account = List.of(session.name(), session.passwordHash(), session.password().isPresent());
+                List<?> account = List.of(
+                        session.name(),
+                        session.passwordHash(),
+                        session.password().isPresent());
                 apply(key, proofs.computeIfAbsent(account, _ -> prove(session)));
             }
         });

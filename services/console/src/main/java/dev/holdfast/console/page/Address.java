@@ -143,8 +143,22 @@ public record Address(Scope scope, String search, Show show, int page) {
     }
 
     private String link(String path, String of, int number, String at) {
-        return Link.to(path, "of", of, "name", name(), "range", scope.range().parameter(), "q", search,
-                "show", show.parameter(), "page", number == 1 ? null : number, "at", at);
+        return Link.to(
+                path,
+                "of",
+                of,
+                "name",
+                name(),
+                "range",
+                scope.range().parameter(),
+                "q",
+                search,
+                "show",
+                show.parameter(),
+                "page",
+                number == 1 ? null : number,
+                "at",
+                at);
     }
 
     /** Whether the text holds what is searched for, in any letter case. */

@@ -40,7 +40,9 @@ public record AlertStatus(String word, State state, List<String> notes) {
         }
         State state = state(attention);
         return new AlertStatus(
-                state.now(), state.in(situation), notes.stream().map(situation.reading().secrets()::masked).toList());
+                state.now(),
+                state.in(situation),
+                notes.stream().map(situation.reading().secrets()::masked).toList());
     }
 
     private static State state(Attention attention) {
@@ -52,6 +54,7 @@ public record AlertStatus(String word, State state, List<String> notes) {
             return new State("bad", "failing", "were failing");
         }
         return attention.silence() == null
-                ? new State("ok", "on", "were on") : new State("warn", "silenced", "were silenced");
+                ? new State("ok", "on", "were on")
+                : new State("warn", "silenced", "were silenced");
     }
 }

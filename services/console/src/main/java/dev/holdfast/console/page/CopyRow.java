@@ -15,8 +15,8 @@ import java.util.List;
  * @param age null if there is no copy, or its clock cannot be compared
  * @param note what went wrong; empty for nothing
  */
-public record CopyRow(String guest, String owner, String target, State state, Duration age, Duration interval,
-        String note) {
+public record CopyRow(
+        String guest, String owner, String target, State state, Duration age, Duration interval, String note) {
 
     static List<CopyLine> lines(List<GuestState> guests, Situation situation) {
         return CopyLine.of(situation.overview(), guests, TransfersUnderWay.of(List.of()));
@@ -25,8 +25,12 @@ public record CopyRow(String guest, String owner, String target, State state, Du
     static CopyRow of(CopyLine line, Situation situation) {
         GuestState guest = line.guest();
         return new CopyRow(
-                guest.name(), line.owner(), line.target(), state(line, situation).in(situation),
-                line.age().map(situation::counted).orElse(null), guest.spec().replication().interval(),
+                guest.name(),
+                line.owner(),
+                line.target(),
+                state(line, situation).in(situation),
+                line.age().map(situation::counted).orElse(null),
+                guest.spec().replication().interval(),
                 situation.masked(CopyLines.note(line)));
     }
 
@@ -48,11 +52,14 @@ public record CopyRow(String guest, String owner, String target, State state, Du
         if (!(guest.phase() instanceof GuestPhase.Running running)) {
             return State.of("off", "kept");
         }
-        if (line.snapshot().epoch() != running.runner().epoch() || !situation.state().node(line.owner()).isLive()) {
+        if (line.snapshot().epoch() != running.runner().epoch()
+                || !situation.state().node(line.owner()).isLive()) {
             return State.of("warn", "behind");
         }
         // A finding is about all copies of a guest. One that is younger than the interval is not its cause.
-        boolean isDue = line.age().filter(age -> age.compareTo(guest.spec().replication().interval()) <= 0).isEmpty();
+        boolean isDue = line.age()
+                .filter(age -> age.compareTo(guest.spec().replication().interval()) <= 0)
+                .isEmpty();
         return isDue && situation.hasCopyTrouble(guest.name()) ? State.of("warn", "late") : State.of("ok", "on time");
     }
 }

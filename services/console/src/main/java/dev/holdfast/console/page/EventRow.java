@@ -17,9 +17,13 @@ public record EventRow(String id, Instant at, String subject, String text, Long 
         String summary = situation.masked(event.summary());
         boolean isNamed = Stream.of(" ", ":", "/").anyMatch(next -> summary.startsWith(event.entity() + next));
         String subject = isNamed ? event.entity() : "";
-        Long decision = event instanceof Occurrence.Decided decided ? decided.decision().sequence() : null;
+        Long decision =
+                event instanceof Occurrence.Decided decided ? decided.decision().sequence() : null;
         return new EventRow(
                 decision == null ? "command-" + event.offset() : "event-" + decision,
-                event.at(), subject, summary.substring(subject.length()), decision);
+                event.at(),
+                subject,
+                summary.substring(subject.length()),
+                decision);
     }
 }

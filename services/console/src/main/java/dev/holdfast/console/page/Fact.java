@@ -22,13 +22,20 @@ public record Fact(String name, String value) {
                 new Fact("kind", spec.machine() == null ? "process" : "virtual machine"),
                 new Fact("environment", String.join(", ", new TreeMap<>(spec.environment()).keySet())),
                 new Fact("volume", word(spec.volume())),
-                new Fact("probe", spec.probe().getClass().getSimpleName().toLowerCase(Locale.ROOT) + ", every "
-                        + DurationText.of(spec.probe().timing().interval())),
-                new Fact("copied", "every " + DurationText.of(copies.interval())
-                        + (copies.hook() == null ? "" : ", with a freeze hook")),
+                new Fact(
+                        "probe",
+                        spec.probe().getClass().getSimpleName().toLowerCase(Locale.ROOT) + ", every "
+                                + DurationText.of(spec.probe().timing().interval())),
+                new Fact(
+                        "copied",
+                        "every " + DurationText.of(copies.interval())
+                                + (copies.hook() == null ? "" : ", with a freeze hook")),
                 new Fact("may lose", spec.maxDataLoss() == null ? "no limit" : DurationText.of(spec.maxDataLoss())),
-                new Fact("allowed on", spec.nodes().allowed().isEmpty()
-                        ? "any node" : String.join(", ", spec.nodes().allowed())),
+                new Fact(
+                        "allowed on",
+                        spec.nodes().allowed().isEmpty()
+                                ? "any node"
+                                : String.join(", ", spec.nodes().allowed())),
                 new Fact("prefers", String.join(", ", spec.nodes().preferred())),
                 new Fact("runs as", spec.runAs() == null ? "" : spec.runAs().user()));
     }
@@ -45,8 +52,12 @@ public record Fact(String name, String value) {
     static List<Fact> of(NodeState node) {
         return present(
                 new Fact("guard", node.guardKind()),
-                new Fact("incarnation", node.incarnation() == null ? "" : node.incarnation().toString()),
-                new Fact("pool", node.poolVerdict() == null ? "" : node.poolVerdict().says()));
+                new Fact(
+                        "incarnation",
+                        node.incarnation() == null ? "" : node.incarnation().toString()),
+                new Fact(
+                        "pool",
+                        node.poolVerdict() == null ? "" : node.poolVerdict().says()));
     }
 
     private static String word(Enum<?> value) {
@@ -54,6 +65,8 @@ public record Fact(String name, String value) {
     }
 
     private static List<Fact> present(Fact... facts) {
-        return Stream.of(facts).filter(fact -> fact.value() != null && !fact.value().isEmpty()).toList();
+        return Stream.of(facts)
+                .filter(fact -> fact.value() != null && !fact.value().isEmpty())
+                .toList();
     }
 }

@@ -20,7 +20,13 @@ import java.util.Objects;
  * @param lastOutage empty if there is none among the newest events
  */
 public record GuestRow(
-        String name, State state, String node, boolean runs, List<Copy> copies, String copyTrouble, Duration loss,
+        String name,
+        State state,
+        String node,
+        boolean runs,
+        List<Copy> copies,
+        String copyTrouble,
+        Duration loss,
         String lastOutage) {
 
     /**
@@ -34,9 +40,11 @@ public record GuestRow(
         Overview overview = situation.overview();
         String node = GuestPlace.of(guest).node();
         List<Copy> copies = guest.replicas().entrySet().stream()
-                .filter(copy -> !copy.getKey().equals(node) && guest.spec().replication().isTarget(copy.getKey()))
+                .filter(copy -> !copy.getKey().equals(node)
+                        && guest.spec().replication().isTarget(copy.getKey()))
                 .map(copy -> new Copy(
-                        copy.getKey(), overview.age(copy.getValue()).map(situation::counted).orElse(null)))
+                        copy.getKey(),
+                        overview.age(copy.getValue()).map(situation::counted).orElse(null)))
                 .toList();
         LastOutages.Outage outage = overview.lastOutages().get(guest.name());
         return new GuestRow(
@@ -48,7 +56,9 @@ public record GuestRow(
                 copyTrouble(guest, situation),
                 overview.recoveryPoint(guest).map(situation::counted).orElse(null),
                 outage == null
-                        ? "" : Times.age(Objects.requireNonNullElse(outage.silent(), outage.recovered().outage())));
+                        ? ""
+                        : Times.age(Objects.requireNonNullElse(
+                                outage.silent(), outage.recovered().outage())));
     }
 
     /** Only its own node probes a guest, and a silent node reports nothing. */
@@ -79,11 +89,13 @@ public record GuestRow(
             }
             return State.of(tone, running.answering() ? "cut off" : fails ? "not answering" : "starting");
         }
-        return State.of(tone, switch (GuestPlace.of(guest).phase()) {
-            case "waiting", "idle" -> "down";
-            case "promoting", "promoted" -> "starting";
-            case "error" -> "in error";
-            case String phase -> phase;
-        });
+        return State.of(
+                tone,
+                switch (GuestPlace.of(guest).phase()) {
+                    case "waiting", "idle" -> "down";
+                    case "promoting", "promoted" -> "starting";
+                    case "error" -> "in error";
+                    case String phase -> phase;
+                });
     }
 }

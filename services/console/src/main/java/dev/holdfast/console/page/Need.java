@@ -33,12 +33,14 @@ record Need(List<Finding> findings) {
         Map<Object, List<Finding>> alike = new LinkedHashMap<>();
         for (Finding finding : findings) {
             Object kind = isAboutGuest(finding)
-                    ? List.of(finding.fails(), NUMBER.matcher(about(finding, "")).replaceAll(""))
+                    ? List.of(
+                            finding.fails(), NUMBER.matcher(about(finding, "")).replaceAll(""))
                     : finding;
             alike.computeIfAbsent(kind, _ -> new ArrayList<>()).add(finding);
         }
         return alike.values().stream()
-                .flatMap(same -> same.size() >= MANY ? Stream.of(same) : same.stream().map(List::of))
+                .flatMap(same ->
+                        same.size() >= MANY ? Stream.of(same) : same.stream().map(List::of))
                 .map(Need::new)
                 .toList();
     }

@@ -21,8 +21,15 @@ import java.util.stream.Collectors;
  * @param claims who is on it, as sentences
  */
 public record NeedCard(
-        String id, Finding first, String title, String why, List<String> advice, Instant since, List<String> guests,
-        List<String> claims, List<Button> buttons) {
+        String id,
+        Finding first,
+        String title,
+        String why,
+        List<String> advice,
+        Instant since,
+        List<String> guests,
+        List<String> claims,
+        List<Button> buttons) {
 
     private static final Pattern QUOTED = Pattern.compile("(?<!\\w)'([^']+)'(?!\\w)");
     private static final Pattern OWN_COMMAND =

@@ -19,24 +19,31 @@ import java.util.stream.Stream;
  * @param guests how many are bound to it
  * @param pool null if it has none, or its use is not known
  */
-public record NodeRow(String name, State state, boolean live, String notes, Duration heartbeat, long guests,
-        PoolHealth pool) {
+public record NodeRow(
+        String name, State state, boolean live, String notes, Duration heartbeat, long guests, PoolHealth pool) {
 
     static NodeRow of(NodeState node, Situation situation) {
         Overview overview = situation.overview();
         PoolHealth pool = NodeLines.newest(overview, node);
         boolean votes = overview.state().settings() == null || overview.state().isVoter(node.name());
         // The very newest heartbeat has been read by no other node yet.
-        Optional<Duration> heartbeat = overview.beats().age(node.name())
-                .or(() -> overview.beats().of(node.name()).filter(_ -> node.isLive()).map(_ -> Duration.ZERO));
+        Optional<Duration> heartbeat = overview.beats()
+                .age(node.name())
+                .or(() -> overview.beats()
+                        .of(node.name())
+                        .filter(_ -> node.isLive())
+                        .map(_ -> Duration.ZERO));
         return new NodeRow(
                 node.name(),
                 state(node).in(situation),
                 node.isLive(),
-                Stream.of(votes ? null : "no voter", node.whyNoGuests()).filter(Objects::nonNull)
+                Stream.of(votes ? null : "no voter", node.whyNoGuests())
+                        .filter(Objects::nonNull)
                         .collect(Collectors.joining(", ")),
                 heartbeat.map(situation::counted).orElse(null),
-                overview.guests().stream().filter(guest -> node.name().equals(GuestPlace.of(guest).node())).count(),
+                overview.guests().stream()
+                        .filter(guest -> node.name().equals(GuestPlace.of(guest).node()))
+                        .count(),
                 pool == null || pool.sizeBytes() == 0 ? null : pool);
     }
 

@@ -54,16 +54,23 @@ public final class Pages {
         Reading reading = readings.now();
         Situation situation = moment == null ? Situation.of(reading) : Situation.of(moment, reading.secrets());
         Screen screen = new Sections(address, new Buttons(acts, situation, request.visitor()), past).screen(moment);
-        Frame frame = new Frame(cluster, title(address, situation), request.visitor(),
-                moment == null ? address.stream() : null, path.equals("/guest") ? "/guests" : path, address.at());
+        Frame frame = new Frame(
+                cluster,
+                title(address, situation),
+                request.visitor(),
+                moment == null ? address.stream() : null,
+                path.equals("/guest") ? "/guests" : path,
+                address.at());
         String template = switch (path) {
             case "/" -> "overview";
             case "/guest" -> "guest";
             case "/node" -> "node";
             default -> "list";
         };
-        return Response.html(isMissing(address, situation) ? 404 : 200, Templates.render(
-                "page/" + template + ".jte", Map.of("frame", frame, "address", address, "screen", screen)));
+        return Response.html(
+                isMissing(address, situation) ? 404 : 200,
+                Templates.render(
+                        "page/" + template + ".jte", Map.of("frame", frame, "address", address, "screen", screen)));
     }
 
     private static String title(Address address, Situation situation) {
@@ -71,11 +78,14 @@ public final class Pages {
     }
 
     private static boolean isMissing(Address address, Situation situation) {
-        return situation.isRead() && switch (address.path()) {
-            case "/guest" -> !situation.state().guests().containsKey(address.name());
-            case "/node" -> situation.overview().nodes().stream().noneMatch(node -> node.name().equals(address.name()));
-            default -> false;
-        };
+        return situation.isRead()
+                && switch (address.path()) {
+                    case "/guest" -> !situation.state().guests().containsKey(address.name());
+                    case "/node" ->
+                        situation.overview().nodes().stream()
+                                .noneMatch(node -> node.name().equals(address.name()));
+                    default -> false;
+                };
     }
 
     private Response stream(Request request) {
@@ -87,8 +97,10 @@ public final class Pages {
         View view = new View(address, visitor.name(), visitor.role(), visitor.token());
         return new Response.Stream(new Updates(() -> {
             Shared now = shared();
-            return now.screens().computeIfAbsent(
-                    view, _ -> new Sections(address, new Buttons(acts, now.situation(), visitor), past).screen(null));
+            return now.screens()
+                    .computeIfAbsent(
+                            view,
+                            _ -> new Sections(address, new Buttons(acts, now.situation(), visitor), past).screen(null));
         }));
     }
 

@@ -18,6 +18,10 @@ public record Screen(Instant at, List<Part> parts, Duration logAge) {
 
     /** The markup of the part with that id. */
     public String html(String id) {
-        return parts.stream().filter(part -> part.id().equals(id)).findFirst().orElseThrow().html();
+        return parts.stream()
+                .filter(part -> part.id().equals(id))
+                .findFirst()
+                .orElseThrow()
+                .html();
     }
 }

@@ -39,14 +39,16 @@ final class Sections {
 
     /** @param moment null for now */
     Screen screen(Moment moment) {
-        List<Part> parts = new ArrayList<>(switch (address.path()) {
-            case "/" -> List.of(needs(), guests(), nodes(), alerts(), events(NEWEST_EVENTS), outages());
-            case "/guest" -> List.of(guest(), needs(), specification(), copies(), events(NEWEST_EVENTS), outages());
-            case "/node" -> List.of(node(), needs(), guests(), events(NEWEST_EVENTS));
-            case "/guests" -> List.of(guests());
-            case "/copies" -> List.of(copies());
-            default -> List.of(events(ROWS));
-        });
+        List<Part> parts = new ArrayList<>(
+                switch (address.path()) {
+                    case "/" -> List.of(needs(), guests(), nodes(), alerts(), events(NEWEST_EVENTS), outages());
+                    case "/guest" ->
+                        List.of(guest(), needs(), specification(), copies(), events(NEWEST_EVENTS), outages());
+                    case "/node" -> List.of(node(), needs(), guests(), events(NEWEST_EVENTS));
+                    case "/guests" -> List.of(guests());
+                    case "/copies" -> List.of(copies());
+                    default -> List.of(events(ROWS));
+                });
         if (address.path().equals("/") || address.name() != null) {
             Timeline timeline = past.timeline(address.scope());
             parts.add(part("timeline-lanes", "lanes", "timeline", timeline));
@@ -61,7 +63,8 @@ final class Sections {
         Map<String, Integer> seen = new HashMap<>();
         List<NeedCard> cards = new ArrayList<>();
         for (Need need : needs.subList(0, Math.min(NEEDS, needs.size()))) {
-            String id = "need-" + NeedCard.area(need.first()) + "-" + need.first().subject();
+            String id =
+                    "need-" + NeedCard.area(need.first()) + "-" + need.first().subject();
             int count = seen.merge(id, 1, Integer::sum);
             cards.add(NeedCard.of(count == 1 ? id : id + "_" + count, need, situation, buttons));
         }
@@ -71,29 +74,47 @@ final class Sections {
     private Part guests() {
         List<GuestState> guests = selection.guests();
         Paging paging = new Paging(guests.size(), ROWS, address.page());
-        return list("guest-list", "guestList", paging, paging.of(guests)
-                .map(guest -> part("row-guest-" + guest.name(), "guestRow", "row", GuestRow.of(guest, situation))));
+        return list(
+                "guest-list",
+                "guestList",
+                paging,
+                paging.of(guests)
+                        .map(guest ->
+                                part("row-guest-" + guest.name(), "guestRow", "row", GuestRow.of(guest, situation))));
     }
 
     private Part nodes() {
         List<NodeState> nodes = situation.overview().nodes();
-        return list("node-list", "nodeList", null, nodes.stream()
-                .map(node -> part("row-node-" + node.name(), "nodeRow", "row", NodeRow.of(node, situation))));
+        return list(
+                "node-list",
+                "nodeList",
+                null,
+                nodes.stream()
+                        .map(node -> part("row-node-" + node.name(), "nodeRow", "row", NodeRow.of(node, situation))));
     }
 
     private Part copies() {
         List<CopyLine> lines = CopyRow.lines(selection.guests(), situation);
         Paging paging = new Paging(lines.size(), ROWS, address.page());
-        return list("copy-list", "copyList", paging, paging.of(lines)
-                .map(line -> CopyRow.of(line, situation))
-                .map(row -> part(row.id(), "copyRow", "row", row)));
+        return list(
+                "copy-list",
+                "copyList",
+                paging,
+                paging.of(lines)
+                        .map(line -> CopyRow.of(line, situation))
+                        .map(row -> part(row.id(), "copyRow", "row", row)));
     }
 
     private Part events(int most) {
         List<Occurrence> events = selection.events();
         Paging paging = new Paging(events.size(), most, address.page());
-        return part("event-list", "eventList", "paging", paging,
-                "rows", paging.of(events).map(event -> EventRow.of(event, situation)).toList());
+        return part(
+                "event-list",
+                "eventList",
+                "paging",
+                paging,
+                "rows",
+                paging.of(events).map(event -> EventRow.of(event, situation)).toList());
     }
 
     private Part outages() {
@@ -108,10 +129,18 @@ final class Sections {
         GuestState guest = situation.state().guests().get(address.name());
         return guest == null
                 ? part("subject", "missing")
-                : part("subject", "guestFacts", "row", GuestRow.of(guest, situation),
-                        "facts", Fact.of(guest, situation),
-                        "claims", situation.claims(Set.of(Subject.guest(guest.name()))),
-                        "buttons", buttons.forGuest(guest.name())).withAgesInText();
+                : part(
+                                "subject",
+                                "guestFacts",
+                                "row",
+                                GuestRow.of(guest, situation),
+                                "facts",
+                                Fact.of(guest, situation),
+                                "claims",
+                                situation.claims(Set.of(Subject.guest(guest.name()))),
+                                "buttons",
+                                buttons.forGuest(guest.name()))
+                        .withAgesInText();
     }
 
     private Part specification() {
@@ -123,9 +152,17 @@ final class Sections {
         return situation.overview().nodes().stream()
                 .filter(node -> node.name().equals(address.name()))
                 .findFirst()
-                .map(node -> part("subject", "nodeFacts", "row", NodeRow.of(node, situation), "facts", Fact.of(node),
-                        "claims", situation.claims(Set.of(Subject.node(node.name()))),
-                        "buttons", buttons.forNode(node.name())))
+                .map(node -> part(
+                        "subject",
+                        "nodeFacts",
+                        "row",
+                        NodeRow.of(node, situation),
+                        "facts",
+                        Fact.of(node),
+                        "claims",
+                        situation.claims(Set.of(Subject.node(node.name()))),
+                        "buttons",
+                        buttons.forNode(node.name())))
                 .orElseGet(() -> part("subject", "missing"));
     }
 

@@ -39,7 +39,9 @@ record Selection(Address address, Situation situation) {
     private Optional<String> searchedNode() {
         return address.search().isEmpty() || situation.state().guests().containsKey(address.search())
                 ? Optional.empty()
-                : situation.overview().nodes().stream().map(NodeState::name).filter(address.search()::equalsIgnoreCase)
+                : situation.overview().nodes().stream()
+                        .map(NodeState::name)
+                        .filter(address.search()::equalsIgnoreCase)
                         .findFirst();
     }
 
@@ -60,14 +62,16 @@ record Selection(Address address, Situation situation) {
     /** Newest first. Routine decisions are only on the page of events. */
     List<Occurrence> events() {
         String search = address.search();
-        String guest = address.path().equals("/guest") ? address.name()
+        String guest = address.path().equals("/guest")
+                ? address.name()
                 : situation.state().guests().containsKey(search) ? search : null;
-        String node = address.path().equals("/node") ? address.name() : searchedNode().orElse(null);
+        String node =
+                address.path().equals("/node") ? address.name() : searchedNode().orElse(null);
         Predicate<Occurrence> wanted = new EventFilter(guest, node, Instant.MIN);
         if (guest == null && node == null && !search.isEmpty()) {
             // A search in the text as it is stored would tell a secret letter by letter.
-            wanted = event -> address.finds(Times.inSeconds(event.summary()))
-                    && address.finds(situation.masked(event.summary()));
+            wanted = event ->
+                    address.finds(Times.inSeconds(event.summary())) && address.finds(situation.masked(event.summary()));
         }
         return situation.reading().events().stream()
                 .filter(event -> address.isList() || isNews(event))
@@ -76,7 +80,8 @@ record Selection(Address address, Situation situation) {
     }
 
     private static boolean isNews(Occurrence event) {
-        return !(event instanceof Occurrence.Decided decided) || Lanes.isNews(decided.decision().event());
+        return !(event instanceof Occurrence.Decided decided)
+                || Lanes.isNews(decided.decision().event());
     }
 
     /** The worst first. */
@@ -85,7 +90,8 @@ record Selection(Address address, Situation situation) {
                 ? situation.needs()
                 : Need.of(situation.health().findings().stream()
                         .filter(finding -> finding.subject().equals(address.name()))
-                        .filter(finding -> Need.isAboutGuest(finding) == address.path().equals("/guest"))
+                        .filter(finding ->
+                                Need.isAboutGuest(finding) == address.path().equals("/guest"))
                         .toList());
     }
 }

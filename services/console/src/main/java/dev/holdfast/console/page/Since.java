@@ -31,19 +31,23 @@ final class Since {
 
     private static Optional<Duration> lasted(Finding finding, Situation situation) {
         Overview overview = situation.overview();
-        Optional<GuestState> guest = Optional.ofNullable(overview.state().guests().get(finding.subject()));
+        Optional<GuestState> guest =
+                Optional.ofNullable(overview.state().guests().get(finding.subject()));
         return switch (finding.area()) {
             case LOG -> Optional.of(overview.undecided());
-            case NODE -> overview.state().node(finding.subject()).isLive()
-                    ? Optional.empty()
-                    : overview.beats().age(finding.subject());
+            case NODE ->
+                overview.state().node(finding.subject()).isLive()
+                        ? Optional.empty()
+                        : overview.beats().age(finding.subject());
             case GUEST -> guest.map(GuestState::outage).map(outage -> overview.elapsed(outage.since()));
-            case COPIES -> guest.filter(copied -> !copied.replication().isPaused()).stream()
-                    .flatMap(copied -> copied.replicas().entrySet().stream()
-                            .filter(copy -> copied.spec().replication().isTarget(copy.getKey()))
-                            .filter(copy -> overview.state().node(copy.getKey()).isLive()))
-                    .flatMap(copy -> overview.age(copy.getValue()).stream())
-                    .max(Duration::compareTo);
+            case COPIES ->
+                guest.filter(copied -> !copied.replication().isPaused()).stream()
+                        .flatMap(copied -> copied.replicas().entrySet().stream()
+                                .filter(copy -> copied.spec().replication().isTarget(copy.getKey()))
+                                .filter(copy ->
+                                        overview.state().node(copy.getKey()).isLive()))
+                        .flatMap(copy -> overview.age(copy.getValue()).stream())
+                        .max(Duration::compareTo);
             default -> Optional.empty();
         };
     }
@@ -51,12 +55,16 @@ final class Since {
     /** Null if it begins no trouble. */
     private static Finding.Area begins(Event event) {
         return switch (event) {
-            case NodeEvent.NodeSuspected _, NodeEvent.NodeFenced _, NodeEvent.NodeLapsed _, NodeEvent.NodeDraining _,
-                    NodeEvent.MaintenanceBegun _, NodeEvent.NodeShuttingDown _ -> Finding.Area.NODE;
+            case NodeEvent.NodeSuspected _,
+                    NodeEvent.NodeFenced _,
+                    NodeEvent.NodeLapsed _,
+                    NodeEvent.NodeDraining _,
+                    NodeEvent.MaintenanceBegun _,
+                    NodeEvent.NodeShuttingDown _ -> Finding.Area.NODE;
             case NodeEvent.NodeJoined _ -> Finding.Area.GUARD;
             case NodeEvent.PoolChanged _ -> Finding.Area.POOL;
-            case GuestEvent.GuestErrored _, GuestEvent.GuestWaiting _,
-                    GuestEvent.GuestUnanswering _ -> Finding.Area.GUEST;
+            case GuestEvent.GuestErrored _, GuestEvent.GuestWaiting _, GuestEvent.GuestUnanswering _ ->
+                Finding.Area.GUEST;
             case GuestEvent.ReplicationPaused _ -> Finding.Area.COPIES;
             case ClusterEvent.ClusterFrozen _, ClusterEvent.DecisionsSuspended _, ClusterEvent.ColdStartNoticed _ ->
                 Finding.Area.MAJORITY;

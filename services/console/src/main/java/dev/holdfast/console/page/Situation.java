@@ -50,9 +50,8 @@ public final class Situation {
         Overview read = Objects.requireNonNullElse(reading.overview(), NOTHING);
         this.overview = old == null ? read : read.asLastRead();
         this.health = overview.health();
-        this.byGuest = health.findings().stream()
-                .filter(Need::isAboutGuest)
-                .collect(Collectors.groupingBy(Finding::subject));
+        this.byGuest =
+                health.findings().stream().filter(Need::isAboutGuest).collect(Collectors.groupingBy(Finding::subject));
         this.needs = isRead() ? Need.of(health.findings()) : List.of();
     }
 
@@ -61,7 +60,8 @@ public final class Situation {
     }
 
     static Situation of(Moment moment, Secrets present) {
-        Secrets secrets = present.with(Reading.decisions(moment.events()), moment.overview().state());
+        Secrets secrets = present.with(
+                Reading.decisions(moment.events()), moment.overview().state());
         return new Situation(new Reading(moment.at(), moment.overview(), moment.events(), "", secrets), true);
     }
 
@@ -70,15 +70,18 @@ public final class Situation {
         if (overview == null) {
             return Old.UNREAD;
         }
-        if (!ClusterHealth.isCurrent(overview.state(), overview.age()) || overview.age().compareTo(OLD_AFTER) >= 0) {
+        if (!ClusterHealth.isCurrent(overview.state(), overview.age())
+                || overview.age().compareTo(OLD_AFTER) >= 0) {
             return Old.LOG;
         }
         if (!reading.problem().isEmpty()) {
             return Old.PROBLEM;
         }
         ClusterSettings settings = overview.state().settings();
-        return settings != null && overview.undecided().compareTo(settings.timing().lease()) >= 0
-                ? Old.DECISIONS : null;
+        return settings != null
+                        && overview.undecided().compareTo(settings.timing().lease()) >= 0
+                ? Old.DECISIONS
+                : null;
     }
 
     public Instant at() {
@@ -146,11 +149,10 @@ public final class Situation {
     List<String> claims(Set<Subject> subjects) {
         return state().attention().claims().stream()
                 .filter(claim -> subjects.contains(claim.subject()))
-                .map(claim -> masked(
-                        Claim.personOf(claim.who()) + (past ? " was on " : " is on ")
-                                + (subjects.size() == 1 ? "it" : claim.subject().name())
-                                + " since " + Times.moment(claim.at(), at())
-                                + (claim.why().isBlank() ? "" : ": " + claim.why())))
+                .map(claim -> masked(Claim.personOf(claim.who()) + (past ? " was on " : " is on ")
+                        + (subjects.size() == 1 ? "it" : claim.subject().name())
+                        + " since " + Times.moment(claim.at(), at())
+                        + (claim.why().isBlank() ? "" : ": " + claim.why())))
                 .toList();
     }
 

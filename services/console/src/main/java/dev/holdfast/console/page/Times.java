@@ -52,9 +52,10 @@ public final class Times {
 
     /** The text with {@code 12.1 s} for {@code 12148 ms}: stored sentences count in milliseconds. */
     static String inSeconds(String text) {
-        return MILLIS.matcher(text).replaceAll(found -> Span.of(Duration.ofMillis(Long.parseLong(found.group(1))))
-                .replace(" m", " min")
-                .replace(".0 s", " s"));
+        return MILLIS.matcher(text)
+                .replaceAll(found -> Span.of(Duration.ofMillis(Long.parseLong(found.group(1))))
+                        .replace(" m", " min")
+                        .replace(".0 s", " s"));
     }
 
     /** {@code 0.4 s}, {@code 14 s}, {@code 6 h 28 min}: as {@code console.js} goes on counting it. */

@@ -27,7 +27,8 @@ public final class Updates implements Response.Feed {
     public List<Response.Event> next() {
         Screen screen = screens.get();
         Instant now = screen.at();
-        boolean withAges = agesSent == null || Duration.between(agesSent, now).abs().toSeconds() >= AGES_EVERY_SECONDS;
+        boolean withAges =
+                agesSent == null || Duration.between(agesSent, now).abs().toSeconds() >= AGES_EVERY_SECONDS;
         if (withAges) {
             agesSent = now;
         }
@@ -37,7 +38,8 @@ public final class Updates implements Response.Feed {
         sent = shown;
         if (ticked == null || ticked.getEpochSecond() != now.getEpochSecond() || !events.isEmpty()) {
             ticked = now;
-            events.add(new Response.Event("tick", screen.logAge() == null ? "-" : "" + screen.logAge().toMillis()));
+            events.add(new Response.Event(
+                    "tick", screen.logAge() == null ? "-" : "" + screen.logAge().toMillis()));
         }
         return events;
     }

@@ -31,12 +31,18 @@ public record Verdict(String tone, String old, String sentence, String detail, I
         }
         ClusterHealth health = situation.health();
         if (health.isWell()) {
-            return new Verdict("ok", null, situation.isPast() ? "All was well." : "All is well.",
-                    health.summary() + ".", null, loss(situation.overview()));
+            return new Verdict(
+                    "ok",
+                    null,
+                    situation.isPast() ? "All was well." : "All is well.",
+                    health.summary() + ".",
+                    null,
+                    loss(situation.overview()));
         }
         Need worst = situation.needs().getFirst();
         boolean hasNoSpare = health.findings().stream()
-                .anyMatch(finding -> finding.area() == Finding.Area.NODE && finding.says().endsWith("voter may fail"));
+                .anyMatch(finding ->
+                        finding.area() == Finding.Area.NODE && finding.says().endsWith("voter may fail"));
         String sentence = situation.masked(worst.title())
                 + (hasNoSpare ? ", and no other " + voter(situation.state()) + " may fail." : ".");
         return new Verdict(worst.first().fails() ? "bad" : "warn", null, sentence, counts(situation), null, null);
@@ -68,8 +74,13 @@ public record Verdict(String tone, String old, String sentence, String detail, I
         Duration age = situation.old() == Situation.Old.DECISIONS
                 ? situation.counted(reading.overview().undecided())
                 : situation.logAge();
-        return new Verdict("unknown", situation.old().name().toLowerCase(Locale.ROOT), "Not known: " + sentence + ".",
-                problem, age == null ? null : situation.at().minus(age), null);
+        return new Verdict(
+                "unknown",
+                situation.old().name().toLowerCase(Locale.ROOT),
+                "Not known: " + sentence + ".",
+                problem,
+                age == null ? null : situation.at().minus(age),
+                null);
     }
 
     private static String counts(Situation situation) {
@@ -77,13 +88,17 @@ public record Verdict(String tone, String old, String sentence, String detail, I
         List<GuestState> wanted = overview.guests().stream()
                 .filter(guest -> guest.requested() == RequestedState.STARTED && !guest.removing())
                 .toList();
-        long answering = wanted.stream().filter(guest -> GuestRow.answers(overview, guest)).count();
+        long answering = wanted.stream()
+                .filter(guest -> GuestRow.answers(overview, guest))
+                .count();
         long live = overview.nodes().stream().filter(NodeState::isLive).count();
         if (overview.nodes().isEmpty()) {
             return "";
         }
-        return (wanted.isEmpty() ? "" : answering + " of " + wanted.size()
-                        + (wanted.size() == 1 ? " guest answers. " : " guests answer. "))
+        return (wanted.isEmpty()
+                        ? ""
+                        : answering + " of " + wanted.size()
+                                + (wanted.size() == 1 ? " guest answers. " : " guests answer. "))
                 + live + " of " + overview.nodes().size() + " nodes are live.";
     }
 
@@ -95,6 +110,9 @@ public record Verdict(String tone, String old, String sentence, String detail, I
                 .toList();
         return losses.contains(Optional.empty())
                 ? null
-                : losses.stream().flatMap(Optional::stream).max(Duration::compareTo).orElse(null);
+                : losses.stream()
+                        .flatMap(Optional::stream)
+                        .max(Duration::compareTo)
+                        .orElse(null);
     }
 }

@@ -23,9 +23,10 @@ public record AllSites(List<SiteRow> rows) {
         List<SiteRow> rows = new ArrayList<>();
         for (SiteRow row : listed) {
             String first = row.clusterId().isEmpty() ? null : labels.putIfAbsent(row.clusterId(), row.label());
-            rows.add(first == null
-                    ? row
-                    : row.broken("This is the same cluster as " + first + ". Check 'cluster' of both sites."));
+            rows.add(
+                    first == null
+                            ? row
+                            : row.broken("This is the same cluster as " + first + ". Check 'cluster' of both sites."));
         }
         rows.sort(Comparator.comparing(SiteRow::state));
         return new AllSites(List.copyOf(rows));
@@ -51,7 +52,9 @@ public record AllSites(List<SiteRow> rows) {
     }
 
     private void add(List<String> parts, String one, String several, SiteState... states) {
-        List<SiteRow> found = rows.stream().filter(row -> List.of(states).contains(row.state())).toList();
+        List<SiteRow> found = rows.stream()
+                .filter(row -> List.of(states).contains(row.state()))
+                .toList();
         if (found.size() > MOST_NAMED) {
             parts.add(found.size() + " sites " + several + ".");
         } else if (!found.isEmpty()) {

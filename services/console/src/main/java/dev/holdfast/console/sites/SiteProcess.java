@@ -28,8 +28,13 @@ final class SiteProcess implements AutoCloseable {
     private static final Duration RESTART_AFTER = Duration.ofSeconds(2);
     private static final String LOGGING = "logback.configurationFile";
     private static final List<String> OPTIONS = List.of(
-            "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-Xlog:disable",
-            "--enable-native-access=ALL-UNNAMED", "-Dsun.net.inetaddr.ttl=0");
+            "-Xmx128m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xlog:disable",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dsun.net.inetaddr.ttl=0");
 
     private final Site site;
     private final SiteWatch watch;
@@ -101,7 +106,10 @@ final class SiteProcess implements AutoCloseable {
         words.addAll(OPTIONS);
         Optional.ofNullable(System.getProperty(LOGGING)).ifPresent(file -> words.add("-D" + LOGGING + "=" + file));
         words.addAll(List.of(
-                "-cp", System.getProperty("java.class.path"), SiteMain.class.getName(), site.clusterYaml().toString()));
+                "-cp",
+                System.getProperty("java.class.path"),
+                SiteMain.class.getName(),
+                site.clusterYaml().toString()));
         ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
         setLogin(site, builder.environment());
         return builder;
@@ -118,7 +126,8 @@ final class SiteProcess implements AutoCloseable {
             environment.put(ClusterAccess.USER_VARIABLE, ClusterSecrets.AUDITOR);
         }
         if (site.passwordFile() != null) {
-            environment.put(ClusterAccess.PASSWORD_FILE_VARIABLE, site.passwordFile().toString());
+            environment.put(
+                    ClusterAccess.PASSWORD_FILE_VARIABLE, site.passwordFile().toString());
         }
     }
 

@@ -13,8 +13,17 @@ import java.time.Duration;
  * @param age of the data; null if it is not known
  */
 public record SiteRow(
-        int number, String label, String console, String name, String clusterId, SiteState state, String status,
-        String reason, Summary.Facts facts, Duration age, String localTime) {
+        int number,
+        String label,
+        String console,
+        String name,
+        String clusterId,
+        SiteState state,
+        String status,
+        String reason,
+        Summary.Facts facts,
+        Duration age,
+        String localTime) {
 
     public boolean isCurrent() {
         return facts != null && state == facts.state();

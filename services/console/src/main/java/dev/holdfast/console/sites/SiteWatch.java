@@ -25,6 +25,7 @@ final class SiteWatch {
     private long newestAt;
     /** The last summary of a log that moved; else the one of a log that already stood still; else null. */
     private Summary last;
+
     private boolean wasReached;
     /** When the newest known heartbeat was written; null if that is not known. */
     private Long heardAt;
@@ -38,7 +39,9 @@ final class SiteWatch {
 
     /** @param askedAt when the summary was asked for: it is no older, however late it is read */
     synchronized void take(Summary summary, long askedAt) {
-        if (last != null && !summary.clusterId().isEmpty() && !summary.clusterId().equals(last.clusterId())) {
+        if (last != null
+                && !summary.clusterId().isEmpty()
+                && !summary.clusterId().equals(last.clusterId())) {
             last = null;
             wasReached = false;
             heardAt = null;
@@ -62,10 +65,16 @@ final class SiteWatch {
             return row(newest, SiteState.BROKEN, "", "", null, wall).broken(site.problem());
         }
         Duration unanswered = Duration.ofNanos(now - newestAt);
-        if (newest.problem().isEmpty() && newest.age() != null
+        if (newest.problem().isEmpty()
+                && newest.age() != null
                 && newest.age().plus(unanswered).compareTo(NOT_REACHED_AFTER) < 0) {
             return row(
-                    newest, newest.facts().state(), newest.facts().sentence(), "", newest.age().plus(unanswered), wall);
+                    newest,
+                    newest.facts().state(),
+                    newest.facts().sentence(),
+                    "",
+                    newest.age().plus(unanswered),
+                    wall);
         }
         Duration watched = Duration.ofNanos(now - begun);
         if (last == null && newest.problem().equals(Reading.STARTING) && watched.compareTo(STARTS_WITHIN) < 0) {
@@ -74,8 +83,13 @@ final class SiteWatch {
         Duration age = heardAt == null ? null : Duration.ofNanos(now - heardAt);
         ZonedDateTime since = wall.minus(Objects.requireNonNullElse(age, watched));
         String when = since.format(since.toLocalDate().equals(wall.toLocalDate()) ? TIME : DAY_AND_TIME);
-        return row(Objects.requireNonNullElse(last, newest), SiteState.NOT_REACHED, "Not reached since " + when + ".",
-                reason(unanswered), age, wall);
+        return row(
+                Objects.requireNonNullElse(last, newest),
+                SiteState.NOT_REACHED,
+                "Not reached since " + when + ".",
+                reason(unanswered),
+                age,
+                wall);
     }
 
     private String reason(Duration unanswered) {
@@ -88,8 +102,17 @@ final class SiteWatch {
     private SiteRow row(
             Summary shown, SiteState state, String status, String reason, Duration age, ZonedDateTime wall) {
         ZoneId zone = Objects.requireNonNullElse(site.zone(), wall.getZone());
-        return new SiteRow(number, site.label(), Objects.toString(site.console(), null), shown.name(),
-                shown.clusterId(), state, status, reason, shown.facts(), age,
+        return new SiteRow(
+                number,
+                site.label(),
+                Objects.toString(site.console(), null),
+                shown.name(),
+                shown.clusterId(),
+                state,
+                status,
+                reason,
+                shown.facts(),
+                age,
                 wall.withZoneSameInstant(zone).format(LOCAL));
     }
 }

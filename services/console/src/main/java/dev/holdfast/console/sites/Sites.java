@@ -52,7 +52,9 @@ public final class Sites implements AutoCloseable {
 
     AllSites now() {
         ZonedDateTime wall = ZonedDateTime.now();
-        return AllSites.of(watches.stream().map(watch -> watch.row(System.nanoTime(), wall)).toList());
+        return AllSites.of(watches.stream()
+                .map(watch -> watch.row(System.nanoTime(), wall))
+                .toList());
     }
 
     @Override

@@ -56,7 +56,8 @@ final class SitesFile {
     }
 
     private static List<Node> entries(Path file) {
-        if (parse(file).orElse(null) instanceof MappingNode root && root.getValue().size() == 1
+        if (parse(file).orElse(null) instanceof MappingNode root
+                && root.getValue().size() == 1
                 && text(root.getValue().getFirst().getKeyNode()).equalsIgnoreCase("sites")
                 && root.getValue().getFirst().getValueNode() instanceof SequenceNode list
                 && !list.getValue().isEmpty()) {
@@ -76,12 +77,14 @@ final class SitesFile {
         } catch (IOException unreadable) {
             throw Failure.badInput("cannot read " + file + ": " + Reason.of(unreadable));
         } catch (MarkedYamlEngineException broken) {
-            throw Failure.badInput(file + ", line " + broken.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1)
-                    + " is not YAML: " + broken.getProblem() + ". Indent with spaces. " + EXAMPLE);
+            throw Failure.badInput(file + ", line "
+                    + broken.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1) + " is not YAML: "
+                    + broken.getProblem() + ". Indent with spaces. " + EXAMPLE);
         } catch (YamlEngineException broken) {
-            throw Failure.badInput(file + (broken.getCause() instanceof CharacterCodingException
-                    ? " is not in UTF-8 or UTF-16. Save it as UTF-8"
-                    : " is not YAML: " + broken.getMessage()));
+            throw Failure.badInput(file
+                    + (broken.getCause() instanceof CharacterCodingException
+                            ? " is not in UTF-8 or UTF-16. Save it as UTF-8"
+                            : " is not YAML: " + broken.getMessage()));
         } catch (StackOverflowError tooDeep) {
             throw Failure.badInput(file + " is nested too deeply. " + EXAMPLE);
         }
@@ -98,17 +101,24 @@ final class SitesFile {
         try {
             Map<String, String> fields = fields(tuples);
             require(label != null, "'label' must name the site in 1 to " + LONGEST_LABEL + " characters");
-            require(earlier.stream().noneMatch(site -> site.label().equalsIgnoreCase(label)),
+            require(
+                    earlier.stream().noneMatch(site -> site.label().equalsIgnoreCase(label)),
                     "label '" + label + "' is used twice. Give each site its own");
             require(fields.containsKey("cluster"), "'cluster' is missing. Give the cluster's folder or cluster.yaml");
             Path cluster = path(file, "cluster", fields.get("cluster"));
             boolean isFile = Files.isRegularFile(cluster) || cluster.toString().endsWith(".yaml");
-            return new Site(label, isFile ? cluster : new ClusterFolder(cluster).clusterYaml(),
-                    user(fields.get("user")), path(file, "passwordFile", fields.get("passwordFile")),
-                    zone(fields.get("timeZone")), console(fields.get("console")), "");
+            return new Site(
+                    label,
+                    isFile ? cluster : new ClusterFolder(cluster).clusterYaml(),
+                    user(fields.get("user")),
+                    path(file, "passwordFile", fields.get("passwordFile")),
+                    zone(fields.get("timeZone")),
+                    console(fields.get("console")),
+                    "");
         } catch (Failure bad) {
             int line = entry.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
-            return Site.broken(label == null ? "Site " + (earlier.size() + 1) : label,
+            return Site.broken(
+                    label == null ? "Site " + (earlier.size() + 1) : label,
                     file.getFileName() + ", site at line " + line + ": " + bad.getMessage()
                             + ". Then restart the console.");
         }
@@ -118,8 +128,11 @@ final class SitesFile {
         Map<String, String> fields = new HashMap<>();
         for (NodeTuple tuple : tuples) {
             String key = text(tuple.getKeyNode());
-            String field = FIELDS.stream().filter(key::equalsIgnoreCase).findFirst().orElseThrow(() ->
-                    Failure.badInput("'" + key + "' is not a known field. Use " + String.join(", ", FIELDS)));
+            String field = FIELDS.stream()
+                    .filter(key::equalsIgnoreCase)
+                    .findFirst()
+                    .orElseThrow(() ->
+                            Failure.badInput("'" + key + "' is not a known field. Use " + String.join(", ", FIELDS)));
             String value = text(tuple.getValueNode());
             require(!value.isEmpty(), "'" + field + "' has no text. Give it one");
             require(fields.put(field, value) == null, "'" + field + "' is given twice. Remove one");
@@ -133,24 +146,29 @@ final class SitesFile {
 
     private static Path path(Path file, String field, String text) {
         try {
-            return text == null ? null : file.toAbsolutePath().resolveSibling(text).normalize();
+            return text == null
+                    ? null
+                    : file.toAbsolutePath().resolveSibling(text).normalize();
         } catch (InvalidPathException unusable) {
             throw Failure.badInput("'" + field + "' is not a path: " + unusable.getReason() + ". Correct it");
         }
     }
 
     private static String user(String text) {
-        require(text == null || text.matches("(?i)[a-z][a-z0-9-]*"),
+        require(
+                text == null || text.matches("(?i)[a-z][a-z0-9-]*"),
                 "user '" + text + "' must have only letters, digits and dashes. Correct it");
         return text == null ? null : text.toLowerCase(Locale.ROOT);
     }
 
     private static ZoneId zone(String text) {
-        return text == null ? null : ZoneId.of(ZoneId.getAvailableZoneIds().stream()
-                .filter(text::equalsIgnoreCase)
-                .findFirst()
-                .orElseThrow(() -> Failure.badInput(
-                        "timeZone '" + text + "' is not known. Use a name such as Europe/Lisbon")));
+        return text == null
+                ? null
+                : ZoneId.of(ZoneId.getAvailableZoneIds().stream()
+                        .filter(text::equalsIgnoreCase)
+                        .findFirst()
+                        .orElseThrow(() -> Failure.badInput(
+                                "timeZone '" + text + "' is not known. Use a name such as Europe/Lisbon")));
     }
 
     /** The value is not repeated: it may hold a password or a secret. */
@@ -162,8 +180,12 @@ final class SitesFile {
                 + "Write it like https://west.example.org:8443";
         try {
             URI address = new URI(text);
-            require(text.matches("(?i)https?://.*") && address.getHost() != null && address.getRawUserInfo() == null
-                    && address.getRawQuery() == null, rule);
+            require(
+                    text.matches("(?i)https?://.*")
+                            && address.getHost() != null
+                            && address.getRawUserInfo() == null
+                            && address.getRawQuery() == null,
+                    rule);
             return address;
         } catch (URISyntaxException malformed) {
             throw Failure.badInput(rule);

@@ -32,6 +32,7 @@ public record Summary(String name, String clusterId, String problem, Duration ag
 
     /** Sets these lines apart from what the JVM itself may print. */
     private static final String MARK = "site";
+
     private static final int LONGEST_TEXT = 600;
 
     /**
@@ -42,14 +43,24 @@ public record Summary(String name, String clusterId, String problem, Duration ag
      * @param oldestCopy the most that a guest would lose with its node; null if none runs, or one has no copy
      */
     public record Facts(
-            SiteState state, String sentence, String advice, int liveNodes, int nodes, int answering, int guests,
+            SiteState state,
+            String sentence,
+            String advice,
+            int liveNodes,
+            int nodes,
+            int answering,
+            int guests,
             Duration oldestCopy) {}
 
     static Summary of(ClusterConfig config, Reading reading) {
         Overview overview = reading.overview();
         Secrets secrets = reading.secrets();
-        return new Summary(config.name(), config.clusterId(), shown(reading.problem(), secrets),
-                overview == null ? null : overview.age(), overview == null ? null : facts(overview, secrets));
+        return new Summary(
+                config.name(),
+                config.clusterId(),
+                shown(reading.problem(), secrets),
+                overview == null ? null : overview.age(),
+                overview == null ? null : facts(overview, secrets));
     }
 
     /** Of a site of which nothing is known. */
@@ -63,10 +74,17 @@ public record Summary(String name, String clusterId, String problem, Duration ag
         return new Facts(
                 health.isWell() ? SiteState.WELL : trouble,
                 shown(health.headline(), secrets),
-                shown(health.findings().stream().findFirst().map(Finding::advice).orElse(""), secrets),
+                shown(
+                        health.findings().stream()
+                                .findFirst()
+                                .map(Finding::advice)
+                                .orElse(""),
+                        secrets),
                 (int) overview.nodes().stream().filter(NodeState::isLive).count(),
                 overview.nodes().size(),
-                (int) overview.guests().stream().filter(guest -> GuestRow.answers(overview, guest)).count(),
+                (int) overview.guests().stream()
+                        .filter(guest -> GuestRow.answers(overview, guest))
+                        .count(),
                 overview.guests().size(),
                 Verdict.loss(overview));
     }
@@ -77,9 +95,17 @@ public record Summary(String name, String clusterId, String problem, Duration ag
     }
 
     String line() {
-        Stream<Object> known = facts == null ? Stream.empty() : Stream.of(
-                facts.state().name(), facts.sentence(), facts.advice(), facts.liveNodes(), facts.nodes(),
-                facts.answering(), facts.guests(), facts.oldestCopy());
+        Stream<Object> known = facts == null
+                ? Stream.empty()
+                : Stream.of(
+                        facts.state().name(),
+                        facts.sentence(),
+                        facts.advice(),
+                        facts.liveNodes(),
+                        facts.nodes(),
+                        facts.answering(),
+                        facts.guests(),
+                        facts.oldestCopy());
         return Stream.concat(Stream.of(MARK, name, clusterId, problem, age), known)
                 .map(field -> URLEncoder.encode(Objects.toString(field, ""), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("\t"));
@@ -94,10 +120,17 @@ public record Summary(String name, String clusterId, String problem, Duration ag
             if (!fields.getFirst().equals(MARK)) {
                 return Optional.empty();
             }
-            Facts facts = fields.size() == 5 ? null : new Facts(
-                    SiteState.valueOf(fields.get(5)), fields.get(6), fields.get(7), Integer.parseInt(fields.get(8)),
-                    Integer.parseInt(fields.get(9)), Integer.parseInt(fields.get(10)),
-                    Integer.parseInt(fields.get(11)), duration(fields.get(12)));
+            Facts facts = fields.size() == 5
+                    ? null
+                    : new Facts(
+                            SiteState.valueOf(fields.get(5)),
+                            fields.get(6),
+                            fields.get(7),
+                            Integer.parseInt(fields.get(8)),
+                            Integer.parseInt(fields.get(9)),
+                            Integer.parseInt(fields.get(10)),
+                            Integer.parseInt(fields.get(11)),
+                            duration(fields.get(12)));
             return Optional.of(
                     new Summary(fields.get(1), fields.get(2), fields.get(3), duration(fields.get(4)), facts));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException foreign) {

@@ -30,7 +30,9 @@ class ActsTest {
     private final Desk desk = new Desk(null);
 
     private List<String> buttonsOfDb() {
-        return desk.acts.forGuest(desk.reading(), ADMIN, "db").stream().map(Button::label).toList();
+        return desk.acts.forGuest(desk.reading(), ADMIN, "db").stream()
+                .map(Button::label)
+                .toList();
     }
 
     private GuestState db() {
@@ -42,7 +44,8 @@ class ActsTest {
         assertThat(buttonsOfDb()).containsExactly("Switch over", "Stop");
         assertThat(text(desk.get(ADMIN, STOP))).contains("db stops on node a");
 
-        assertThat(desk.submit(ADMIN, desk.form(ADMIN, STOP, "why", "patching", "who", "not me"))).contains("db is wanted stopped");
+        assertThat(desk.submit(ADMIN, desk.form(ADMIN, STOP, "why", "patching", "who", "not me")))
+                .contains("db is wanted stopped");
 
         assertThat(desk.written.getFirst().summary()).isEqualTo("oncall asks RequestStop db: patching");
         assertThat(buttonsOfDb()).containsExactly("Start");
@@ -55,10 +58,13 @@ class ActsTest {
     void aSwitchoverOffersOnlyTheNodesThatCanTakeTheGuest() {
         String link = "/act?do=switch-over&guest=db";
         desk.act("/act?do=maintenance-on&node=b");
-        assertThat(text(desk.get(ADMIN, link))).contains("To node c", "b is in maintenance").doesNotContain("To node b", "To node a");
+        assertThat(text(desk.get(ADMIN, link)))
+                .contains("To node c", "b is in maintenance")
+                .doesNotContain("To node b", "To node a");
 
         desk.act("/act?do=maintenance-off&node=b");
-        assertThat(text(desk.post(ADMIN, desk.form(ADMIN, link, "why", "load")))).contains("Choose a node.", "To node b");
+        assertThat(text(desk.post(ADMIN, desk.form(ADMIN, link, "why", "load"))))
+                .contains("Choose a node.", "To node b");
         desk.submit(ADMIN, desk.form(ADMIN, link, "why", "load", "choice", "c"));
         assertThat(db().move().to()).isEqualTo("c");
     }
@@ -86,10 +92,15 @@ class ActsTest {
         desk.decide(new OperatorCommand(
                 "1", "<b>x</b>", "<img src=x> password=hunter2", desk.now, new OperatorCommand.PauseReplication("db")));
 
-        assertThat(text(desk.get(ADMIN, resume))).contains("&lt;img src=x&gt;").doesNotContain("<img", "<b>", "hunter2");
+        assertThat(text(desk.get(ADMIN, resume)))
+                .contains("&lt;img src=x&gt;")
+                .doesNotContain("<img", "<b>", "hunter2");
         assertThat(text(desk.post(ADMIN, desk.form(ADMIN, resume, "why", "\"><img src=x>".repeat(20)))))
-                .contains("Use 200 at most", "src=x").doesNotContain("<img");
-        assertThat(text(desk.get(ADMIN, "/act?do=stop&guest=%3Cimg%3E"))).contains("no guest &lt;img&gt;").doesNotContain("<img");
+                .contains("Use 200 at most", "src=x")
+                .doesNotContain("<img");
+        assertThat(text(desk.get(ADMIN, "/act?do=stop&guest=%3Cimg%3E")))
+                .contains("no guest &lt;img&gt;")
+                .doesNotContain("<img");
 
         desk.act(resume);
         assertThat(db().replication().isPaused()).isFalse();
@@ -99,7 +110,8 @@ class ActsTest {
     void aValueOfTheSpecificationIsMaskedInTheQuestionAndInTheAnswer() {
         desk.state = SampleReadings.well().overview().state();
         String quoting = "exited with " + SampleReadings.SECRET;
-        desk.decide(new OperatorCommand("1", "oncall", quoting, desk.now, new OperatorCommand.PauseReplication("wiki")));
+        desk.decide(
+                new OperatorCommand("1", "oncall", quoting, desk.now, new OperatorCommand.PauseReplication("wiki")));
         assertThat(text(desk.get(ADMIN, "/act?do=resume&guest=wiki"))).contains("exited with (masked)");
 
         desk.sender = (visitor, command) -> new Operator.Answer(command.id(), "wiki", false, quoting);
@@ -118,7 +130,8 @@ class ActsTest {
     void nothingIsOfferedOrSentOnOldData() {
         Map<String, String> form = desk.form(ADMIN, STOP, "why", "patching");
         Duration lease = desk.state.settings().timing().lease();
-        List<Runnable> ways = List.of(() -> desk.age = lease, () -> desk.undecided = lease, () -> desk.problem = "No broker answers.");
+        List<Runnable> ways = List.of(
+                () -> desk.age = lease, () -> desk.undecided = lease, () -> desk.problem = "No broker answers.");
         for (Runnable old : ways) {
             old.run();
             assertThat(buttonsOfDb()).isEmpty();
@@ -134,7 +147,8 @@ class ActsTest {
     @Test
     void aFormOfAnotherClusterADamagedOneAndAnExpiredOneAreNotSent() {
         Map<String, String> form = desk.form(ADMIN, STOP, "why", "patching");
-        assertThat(text(desk.post(ADMIN, with(form, "cluster", "BBBBBBBBBBBBBBBBBBBBBB")))).contains("another cluster");
+        assertThat(text(desk.post(ADMIN, with(form, "cluster", "BBBBBBBBBBBBBBBBBBBBBB"))))
+                .contains("another cluster");
         for (String field : List.of("id", "made", "do", "seen-epoch")) {
             assertThatThrownBy(() -> desk.post(ADMIN, with(form, field, "?"))).isInstanceOf(Failure.class);
         }
@@ -142,7 +156,8 @@ class ActsTest {
         Response again = desk.post(ADMIN, form);
         assertThat(text(again)).contains("older than 15 minutes", "value=\"patching\"");
         assertThat(desk.background).isEmpty();
-        assertThat(desk.submit(ADMIN, with(Desk.hiddenFields(again), "why", "patching"))).contains("<h1>Accepted");
+        assertThat(desk.submit(ADMIN, with(Desk.hiddenFields(again), "why", "patching")))
+                .contains("<h1>Accepted");
     }
 
     @Test
@@ -170,7 +185,8 @@ class ActsTest {
         desk.restartConsole();
 
         assertThat(answer).contains("<h1>Accepted").isEqualTo(desk.submit(ADMIN, form));
-        assertThat(((Response.Content) desk.get(ADMIN, next.location())).headers()).isEmpty();
+        assertThat(((Response.Content) desk.get(ADMIN, next.location())).headers())
+                .isEmpty();
         desk.events.clear();
         assertThat(desk.submit(ADMIN, form)).contains("Answered earlier");
         assertThat(desk.written).hasSize(1);
@@ -179,7 +195,8 @@ class ActsTest {
     @Test
     void withoutAnAnswerThePageSaysSoUntilTheLogHasOne() {
         Map<String, String> form = desk.form(ADMIN, STOP, "why", "patching");
-        OperatorCommand command = new OperatorCommand(form.get("id"), "oncall", "", desk.now, new OperatorCommand.RequestStop("db"));
+        OperatorCommand command =
+                new OperatorCommand(form.get("id"), "oncall", "", desk.now, new OperatorCommand.RequestStop("db"));
         String link = "/act/answer?do=stop&guest=db&id=" + command.id();
         desk.sender = (visitor, sent) -> {
             throw Failure.noAnswer("no quorum");
@@ -190,7 +207,8 @@ class ActsTest {
             throw Failure.failed("wrong password");
         };
         assertThat(desk.submit(ADMIN, form)).contains("No answer yet", "an earlier one may have been");
-        assertThat(desk.submit(ADMIN, desk.form(ADMIN, STOP, "why", "patching"))).contains("Not written", "wrong password");
+        assertThat(desk.submit(ADMIN, desk.form(ADMIN, STOP, "why", "patching")))
+                .contains("Not written", "wrong password");
 
         desk.restartConsole();
         assertThat(text(desk.get(ADMIN, link))).contains("No answer yet", "does not see this command");

@@ -33,11 +33,14 @@ class AttentionActsTest {
         assertThat(desk.submit(ADMIN, late)).contains("<h1>Refused", "nightshift");
         assertThat(text(desk.get(ADMIN, DangerousActsTest.OFF))).contains("nightshift has been working on node a");
         assertThat(text(desk.get(ADMIN, "/act?do=stop&guest=db"))).contains("nightshift has been working on node a");
-        assertThat(desk.acts.forNode(desk.reading(), NIGHT, "a")).extracting(Button::label)
-                .contains("I am no longer on it").doesNotContain("Take over");
+        assertThat(desk.acts.forNode(desk.reading(), NIGHT, "a"))
+                .extracting(Button::label)
+                .contains("I am no longer on it")
+                .doesNotContain("Take over");
 
         desk.act("/act?do=take-over&node=a");
-        assertThat(desk.state.attention().claim(Subject.node("a")).orElseThrow().who()).isEqualTo("oncall");
+        assertThat(desk.state.attention().claim(Subject.node("a")).orElseThrow().who())
+                .isEqualTo("oncall");
         desk.act("/act?do=release&node=a");
         assertThat(desk.state.attention().claims()).isEmpty();
     }
@@ -48,10 +51,16 @@ class AttentionActsTest {
         Desk.Person one = new Desk.Person("", Role.ADMINISTRATE, "session-3");
         Desk.Person other = new Desk.Person("", Role.ADMINISTRATE, "session-4");
         desk.submit(one, desk.form(one, "/act?do=claim&node=a", "who", "nightshift"));
-        Route stream = new Pages("clinic", desk::reading, new EmptyPast(), desk.acts).routes().stream()
-                .filter(route -> route.path().equals("/stream")).findFirst().orElseThrow();
-        Function<Desk.Person, String> sentTo = person ->
-                ((Response.Stream) stream.answer().apply(new Request("/stream", Map.of(), person))).feed().next().toString();
+        Route stream = new Pages("clinic", desk::reading, new EmptyPast(), desk.acts)
+                .routes().stream()
+                        .filter(route -> route.path().equals("/stream"))
+                        .findFirst()
+                        .orElseThrow();
+        Function<Desk.Person, String> sentTo =
+                person -> ((Response.Stream) stream.answer().apply(new Request("/stream", Map.of(), person)))
+                        .feed()
+                        .next()
+                        .toString();
 
         assertThat(sentTo.apply(one)).contains("I am no longer on it");
         assertThat(sentTo.apply(other)).contains("Take over").doesNotContain("I am no longer on it");
@@ -64,8 +73,17 @@ class AttentionActsTest {
         assertThat(desk.submit(NIGHT, form)).contains("Waiting for the result");
 
         AlertDelivery order = desk.state.attention().outbox().getFirst();
-        desk.fold("fence.reports", order.node(), new AlertReport(
-                order.node(), order.incarnation(), order.message().id(), order.attempt(), false, "550 <nobody>", desk.now));
+        desk.fold(
+                "fence.reports",
+                order.node(),
+                new AlertReport(
+                        order.node(),
+                        order.incarnation(),
+                        order.message().id(),
+                        order.attempt(),
+                        false,
+                        "550 <nobody>",
+                        desk.now));
 
         assertThat(desk.submit(NIGHT, form)).contains("The test alert failed", "550 &lt;nobody&gt;");
     }
@@ -73,7 +91,9 @@ class AttentionActsTest {
     @Test
     void alertsAreSilencedUntilTheChosenTime() {
         Desk desk = new Desk(null);
-        assertThat(desk.acts.forAlerts(desk.reading(), NIGHT)).extracting(Button::label).containsExactly("Send a test alert");
+        assertThat(desk.acts.forAlerts(desk.reading(), NIGHT))
+                .extracting(Button::label)
+                .containsExactly("Send a test alert");
         desk.decide(new OperatorCommand("1", "oncall", "", desk.now, new OperatorCommand.EnableAlerts(null)));
         String end = desk.now.plus(Duration.ofHours(1)).toString();
         assertThat(text(desk.get(NIGHT, "/act?do=silence"))).contains("value=\"" + end + "\"");

@@ -47,7 +47,8 @@ class DangerousActsTest {
         assertThat(text(withSilentNode().get(ADMIN, OFF)))
                 .containsPattern("The last heartbeat of node a was [\\d.]+ s ago")
                 .containsPattern("proves by itself that it is off in about [\\d.]+ s")
-                .containsPattern("db starts on node b from snapshot 1\\.\\d+ \\w+\\. The last [\\d.]+ m?s of its data are lost")
+                .containsPattern(
+                        "db starts on node b from snapshot 1\\.\\d+ \\w+\\. The last [\\d.]+ m?s of its data are lost")
                 .contains("may run twice");
     }
 
@@ -61,7 +62,8 @@ class DangerousActsTest {
         assertThat(desk.submit(ADMIN, old)).contains("<h1>Refused", "since you looked");
         assertThat(desk.state.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
 
-        assertThat(desk.submit(ADMIN, desk.form(ADMIN, OFF, "why", "no light", "confirm", "A "))).contains("<h1>Accepted");
+        assertThat(desk.submit(ADMIN, desk.form(ADMIN, OFF, "why", "no light", "confirm", "A ")))
+                .contains("<h1>Accepted");
         assertThat(desk.state.node("a").liveness()).isEqualTo(Liveness.FENCED);
     }
 
@@ -83,14 +85,20 @@ class DangerousActsTest {
     void aClickOnAnOldPageDoesNotAcceptAnotherLoss() {
         Desk desk = withWaitingGuest();
         Map<String, String> old = desk.form(ADMIN, LOSS, "why", "a is gone");
-        desk.happen(new Action.PowerOn("a"), state -> state.guests().get("db").replicas().get("b").epoch() > 1);
+        desk.happen(
+                new Action.PowerOn("a"),
+                state -> state.guests().get("db").replicas().get("b").epoch() > 1);
         desk.happen(new Action.PowerOff("a"), DangerousActsTest::waitsForItsData);
 
         assertThat(desk.submit(ADMIN, old)).contains("<h1>Refused", "since you looked");
         assertThat(desk.state.guests().get("db").phase()).isInstanceOf(GuestPhase.Idle.class);
 
         assertThat(text(desk.get(ADMIN, LOSS)))
-                .contains("from snapshot " + SnapshotText.of(desk.state.guests().get("db").replicas().get("b")), "cannot be undone");
+                .contains(
+                        "from snapshot "
+                                + SnapshotText.of(
+                                        desk.state.guests().get("db").replicas().get("b")),
+                        "cannot be undone");
         assertThat(desk.act(LOSS)).contains("<h1>Accepted");
         assertThat(desk.state.guests().get("db").phase()).isInstanceOf(GuestPhase.Promoting.class);
     }
@@ -99,16 +107,23 @@ class DangerousActsTest {
     void onlyAnAdministratorMayFenceOrAcceptALoss() {
         Desk.Person operator = new Desk.Person("nightshift", Role.OPERATE, "session-2");
         Desk silent = withSilentNode();
-        assertThat(silent.acts.forNode(silent.reading(), ADMIN, "a")).contains(new Button("The node is off", OFF, true));
-        assertThat(silent.acts.forNode(silent.reading(), operator, "a")).extracting(Button::label).containsExactly("Begin maintenance");
-        assertThat(Desk.status(silent.post(operator, silent.form(ADMIN, OFF, "why", "dark", "confirm", "a")))).isEqualTo(403);
+        assertThat(silent.acts.forNode(silent.reading(), ADMIN, "a"))
+                .contains(new Button("The node is off", OFF, true));
+        assertThat(silent.acts.forNode(silent.reading(), operator, "a"))
+                .extracting(Button::label)
+                .containsExactly("Begin maintenance");
+        assertThat(Desk.status(silent.post(operator, silent.form(ADMIN, OFF, "why", "dark", "confirm", "a"))))
+                .isEqualTo(403);
         assertThat(silent.background).isEmpty();
 
         Desk waiting = withWaitingGuest();
         var finding = waiting.reading().overview().health().findings().getFirst();
-        assertThat(waiting.acts.forFinding(waiting.reading(), ADMIN, finding)).extracting(Button::label)
+        assertThat(waiting.acts.forFinding(waiting.reading(), ADMIN, finding))
+                .extracting(Button::label)
                 .containsExactly("I am on it", "Accept the loss");
-        assertThat(waiting.acts.forFinding(waiting.reading(), operator, finding)).extracting(Button::label).containsExactly("I am on it");
+        assertThat(waiting.acts.forFinding(waiting.reading(), operator, finding))
+                .extracting(Button::label)
+                .containsExactly("I am on it");
         assertThat(Desk.status(waiting.get(operator, LOSS))).isEqualTo(403);
     }
 }

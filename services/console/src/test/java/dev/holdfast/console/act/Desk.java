@@ -53,9 +53,17 @@ final class Desk {
     static final Person ADMIN = new Person("oncall", Role.ADMINISTRATE, "session-1");
 
     private static final ClusterConfig CLUSTER = new ClusterConfig(
-            "clinic", "AAAAAAAAAAAAAAAAAAAAAA", new Net("127.77"), List.of("a", "b", "c"), "default", Optional.empty(), Optional.empty());
-    private static final Setting SETTING = new Setting(CLUSTER.voters(), Timing.DEFAULT, ClusterSettings.COLD_START_WAIT, "c", 1);
-    private static final Pattern HIDDEN = Pattern.compile("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"");
+            "clinic",
+            "AAAAAAAAAAAAAAAAAAAAAA",
+            new Net("127.77"),
+            List.of("a", "b", "c"),
+            "default",
+            Optional.empty(),
+            Optional.empty());
+    private static final Setting SETTING =
+            new Setting(CLUSTER.voters(), Timing.DEFAULT, ClusterSettings.COLD_START_WAIT, "c", 1);
+    private static final Pattern HIDDEN =
+            Pattern.compile("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"");
 
     record Person(String name, Role role, String token) implements Visitor {
         @Override
@@ -91,8 +99,14 @@ final class Desk {
     Desk(Duration maxDataLoss) {
         run.powerOnAll();
         until(cluster -> cluster.settings() != null && cluster.liveVoters() == 3);
-        happen(new Action.Declare(Guests.of(
-                "db", RestartPolicy.DEFAULT, Duration.ofSeconds(5), maxDataLoss, NodeRules.ANY, RequestedState.STARTED)),
+        happen(
+                new Action.Declare(Guests.of(
+                        "db",
+                        RestartPolicy.DEFAULT,
+                        Duration.ofSeconds(5),
+                        maxDataLoss,
+                        NodeRules.ANY,
+                        RequestedState.STARTED)),
                 cluster -> cluster.guests().containsKey("db")
                         && cluster.guests().get("db").replicas().keySet().containsAll(List.of("b", "c")));
         restartConsole();
@@ -100,7 +114,10 @@ final class Desk {
 
     void restartConsole() {
         background.clear();
-        acts = new Acts(CLUSTER, this::reading, new Outbox((visitor, command) -> sender.send(visitor, command), background::add));
+        acts = new Acts(
+                CLUSTER,
+                this::reading,
+                new Outbox((visitor, command) -> sender.send(visitor, command), background::add));
     }
 
     void happen(Action action, Predicate<ClusterState> end) {
@@ -112,7 +129,8 @@ final class Desk {
         Duration limit = run.now().plusMinutes(3);
         do {
             if (run.now().compareTo(limit) > 0) {
-                throw new AssertionError("the simulation did not get there: " + run.state().guests());
+                throw new AssertionError(
+                        "the simulation did not get there: " + run.state().guests());
             }
             run.runUntil(run.now().plusMillis(250));
         } while (!end.test(run.state()));
@@ -121,7 +139,8 @@ final class Desk {
 
     Reading reading() {
         LastBeats last = LastBeats.of(List.copyOf(beats.values()));
-        return new Reading(now, new Overview(state, last, age, undecided, Map.of(), Map.of(), List.of()), events, problem);
+        return new Reading(
+                now, new Overview(state, last, age, undecided, Map.of(), Map.of(), List.of()), events, problem);
     }
 
     Operator.Answer decide(OperatorCommand command) {
@@ -131,9 +150,11 @@ final class Desk {
     }
 
     void fold(String topic, String key, Message message) {
-        DecisionMaker.Outcome outcome = DecisionMaker.decide(state, new Input(new Position(topic, events.size()), false, key, message));
+        DecisionMaker.Outcome outcome =
+                DecisionMaker.decide(state, new Input(new Position(topic, events.size()), false, key, message));
         state = outcome.state();
-        outcome.decisions().forEach(decision -> events.addFirst(new Occurrence.Decided(now, decision.sequence(), decision)));
+        outcome.decisions()
+                .forEach(decision -> events.addFirst(new Occurrence.Decided(now, decision.sequence(), decision)));
     }
 
     Response get(Visitor visitor, String link) {
@@ -192,6 +213,9 @@ final class Desk {
     private Response answer(Route.Method method, Request request) {
         return acts.routes().stream()
                 .filter(route -> route.method() == method && route.path().equals(request.path()))
-                .findFirst().orElseThrow().answer().apply(request);
+                .findFirst()
+                .orElseThrow()
+                .answer()
+                .apply(request);
     }
 }

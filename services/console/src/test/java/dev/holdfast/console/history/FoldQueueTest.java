@@ -16,7 +16,8 @@ class FoldQueueTest {
     @Test
     void oneRequestTooManyIsRefusedAndTheOthersAreAnswered() throws Exception {
         CompletableFuture<String> fold = new CompletableFuture<>();
-        try (FoldQueue queue = new FoldQueue(); ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (FoldQueue queue = new FoldQueue();
+                ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<String> answers = new ExecutorCompletionService<>(people);
             for (int i = 0; i <= FoldQueue.MOST_WAITING; i++) {
                 answers.submit(() -> queue.ask(fold::join));

@@ -45,10 +45,22 @@ class HistoryRoutesTest {
     @BeforeAll
     static void aGuestWithSecretsFailsOverAndIsMoved() {
         GuestSpec plain = Guests.named("db");
-        cluster = new RecordedCluster(folder, new GuestSpec(
-                plain.name(), List.of("run", SECRET), Map.of("ANYTHING", SECRET), plain.volume(), null, plain.port(),
-                plain.probe(), plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(),
-                plain.stopGrace()));
+        cluster = new RecordedCluster(
+                folder,
+                new GuestSpec(
+                        plain.name(),
+                        List.of("run", SECRET),
+                        Map.of("ANYTHING", SECRET),
+                        plain.volume(),
+                        null,
+                        plain.port(),
+                        plain.probe(),
+                        plain.restart(),
+                        plain.replication(),
+                        null,
+                        plain.requestedState(),
+                        plain.nodes(),
+                        plain.stopGrace()));
         String first = cluster.run.runner("db").orElseThrow();
         cluster.then(new Action.PowerOff(first));
         cluster.reason = "<img src=x> password=typed bad licence " + SECRET;
@@ -69,7 +81,11 @@ class HistoryRoutesTest {
     void whySaysEachLineOfTheCommand() {
         long fencing = failover.phases().stream()
                 .filter(phase -> phase.step() == Receipt.Step.FENCED)
-                .findFirst().orElseThrow().line().decision().sequence();
+                .findFirst()
+                .orElseThrow()
+                .line()
+                .decision()
+                .sequence();
         List<String> printed;
         try (JournalSource source = cluster.source()) {
             printed = source.history(note -> {})
@@ -99,7 +115,9 @@ class HistoryRoutesTest {
 
         assertThat(receipt.body()).isEqualTo(Files.readAllBytes(file));
         assertThat(receipt.headers().get("Content-Security-Policy"))
-                .contains("default-src 'none'", "style-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
+                .contains(
+                        "default-src 'none'",
+                        "style-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
                 .doesNotContain("script-src");
         assertThat(receipt.headers().get("Content-Disposition")).startsWith("attachment");
     }
@@ -111,13 +129,21 @@ class HistoryRoutesTest {
                 .noneMatch(page -> page.contains("<img"));
         cluster.settled(new Scope("/", null, Range.HOUR, null));
         Map<String, String> answers = new HashMap<>(Map.of(
-                "guest", body("/why", "guest=db"), "receipt", body("/receipt", "guest=db"),
-                "outages", body("/outages"), "timeline", body("/timeline")));
+                "guest",
+                body("/why", "guest=db"),
+                "receipt",
+                body("/receipt", "guest=db"),
+                "outages",
+                body("/outages"),
+                "timeline",
+                body("/timeline")));
         cluster.turns().stream()
                 .flatMap(turn -> turn.decisions().stream())
-                .filter(each -> each.decision().sequence() == answer || each.decision().toString().contains(SECRET))
+                .filter(each -> each.decision().sequence() == answer
+                        || each.decision().toString().contains(SECRET))
                 .forEach(each -> answers.put(
-                        each.decision().event().summary(), body("/why", "decision=" + each.decision().sequence())));
+                        each.decision().event().summary(),
+                        body("/why", "decision=" + each.decision().sequence())));
 
         assertThat(answers.keySet()).anyMatch(summary -> summary.contains("declared"));
         assertThat(answers.values()).noneMatch(page -> page.contains(SECRET) || page.contains(" style="));
@@ -129,15 +155,31 @@ class HistoryRoutesTest {
         Scope hour = new Scope("/", null, Range.HOUR, null);
         try (RecordedCluster other = new RecordedCluster(own, plain)) {
             String says = other.settled(hour).lanes().stream()
-                    .flatMap(lane -> lane.spans().stream()).map(Lanes.Span::says)
-                    .filter(text -> text.length() >= 8).findFirst().orElseThrow();
+                    .flatMap(lane -> lane.spans().stream())
+                    .map(Lanes.Span::says)
+                    .filter(text -> text.length() >= 8)
+                    .findFirst()
+                    .orElseThrow();
             other.then(new Action.Declare(new GuestSpec(
-                    "web", plain.command(), Map.of("ANYTHING", says), plain.volume(), null, plain.port() + 1,
-                    plain.probe(), plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(),
+                    "web",
+                    plain.command(),
+                    Map.of("ANYTHING", says),
+                    plain.volume(),
+                    null,
+                    plain.port() + 1,
+                    plain.probe(),
+                    plain.restart(),
+                    plain.replication(),
+                    null,
+                    plain.requestedState(),
+                    plain.nodes(),
                     plain.stopGrace())));
 
-            assertThat(other.settled(hour).lanes()).flatExtracting(Lanes.Lane::spans).extracting(Lanes.Span::says)
-                    .anyMatch(text -> text.contains("(masked)")).noneMatch(text -> text.contains(says));
+            assertThat(other.settled(hour).lanes())
+                    .flatExtracting(Lanes.Lane::spans)
+                    .extracting(Lanes.Span::says)
+                    .anyMatch(text -> text.contains("(masked)"))
+                    .noneMatch(text -> text.contains(says));
         }
     }
 
@@ -146,7 +188,9 @@ class HistoryRoutesTest {
         String link = "/receipt?event=" + failover.number();
 
         assertThat(body("/outages")).contains(link, "failover from", "lost at most");
-        assertThat(body("/outages", "before=" + failover.number())).doesNotContain(link).contains("no finished outage");
+        assertThat(body("/outages", "before=" + failover.number()))
+                .doesNotContain(link)
+                .contains("no finished outage");
         assertThat(body("/outages", "guest=other")).doesNotContain(link);
     }
 
@@ -162,8 +206,11 @@ class HistoryRoutesTest {
 
     /** What a reader sees, with single spaces. */
     private static String text(String html) {
-        return html.replace("<span class=\"vh\">decision </span>", "").replaceAll("<[^>]+>", " ")
-                .replace("&#39;", "'").replaceAll("\\s+", " ").strip();
+        return html.replace("<span class=\"vh\">decision </span>", "")
+                .replaceAll("<[^>]+>", " ")
+                .replace("&#39;", "'")
+                .replaceAll("\\s+", " ")
+                .strip();
     }
 
     private static String body(String path, String... parameters) {
@@ -175,7 +222,9 @@ class HistoryRoutesTest {
                 .collect(Collectors.toMap(each -> each.split("=")[0], each -> each.split("=")[1]));
         return (Response.Content) cluster.past.routes().stream()
                 .filter(route -> route.path().equals(path))
-                .findFirst().orElseThrow()
-                .answer().apply(new Request(path, query, null));
+                .findFirst()
+                .orElseThrow()
+                .answer()
+                .apply(new Request(path, query, null));
     }
 }

@@ -96,7 +96,9 @@ class JournalPastTest {
         try (JournalSource source = cluster.source()) {
             assertThat(past.outages(ALL).rows())
                     .hasSize(1)
-                    .isEqualTo(Receipts.of(source.past()).stream().map(OutageList.Row::of).toList());
+                    .isEqualTo(Receipts.of(source.past()).stream()
+                            .map(OutageList.Row::of)
+                            .toList());
             Lanes printed = Lanes.of(source.past(), Instant.EPOCH, Instant.MAX, owner::equals);
             assertThat(lane(timeline, owner).spans().reversed().subList(0, 2))
                     .isEqualTo(printed.lanes().getFirst().spans().reversed().subList(0, 2));
@@ -134,7 +136,8 @@ class JournalPastTest {
         assertThat(old.lanes()).isEqualTo(current.lanes());
         assertThat(old.note()).contains("does not answer", Times.full(current.to()));
         assertThat(past.outages(ALL).note()).isEqualTo(old.note());
-        assertThat(Templates.render("history/timeline.jte", Map.of("timeline", old))).contains("lanes-old");
+        assertThat(Templates.render("history/timeline.jte", Map.of("timeline", old)))
+                .contains("lanes-old");
 
         cluster.answers = true;
         cluster.waited = Duration.ZERO;
@@ -157,7 +160,8 @@ class JournalPastTest {
         assertThat(lane(timeline, owner).spans())
                 .extracting(Lanes.Span::kind)
                 .containsExactly(Kind.WELL, Kind.UNCERTAIN, Kind.DOWN);
-        assertThat(cluster.settled(new Scope("/node", owner, Range.OUTAGE, null)).lanes())
+        assertThat(cluster.settled(new Scope("/node", owner, Range.OUTAGE, null))
+                        .lanes())
                 .isEqualTo(List.of(lane(timeline, owner)));
     }
 
@@ -175,6 +179,9 @@ class JournalPastTest {
     }
 
     private static Lane lane(Timeline timeline, String name) {
-        return timeline.lanes().stream().filter(lane -> lane.name().equals(name)).findFirst().orElseThrow();
+        return timeline.lanes().stream()
+                .filter(lane -> lane.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -142,7 +142,10 @@ final class RecordedCluster implements Readings, AutoCloseable {
 
         private Input withReason(Input input) {
             return input.body() instanceof OperatorCommand asked
-                    ? new Input(input.at(), input.heartbeatLog(), input.key(),
+                    ? new Input(
+                            input.at(),
+                            input.heartbeatLog(),
+                            input.key(),
                             new OperatorCommand(asked.id(), asked.who(), reason, asked.at(), asked.request()))
                     : input;
         }
@@ -177,7 +180,9 @@ final class RecordedCluster implements Readings, AutoCloseable {
         @Override
         public List<Stored> read(long from, long to) {
             recordsRead += to - from;
-            return LongStream.range(from, to).mapToObj(at -> new Stored(at, values.get((int) at))).toList();
+            return LongStream.range(from, to)
+                    .mapToObj(at -> new Stored(at, values.get((int) at)))
+                    .toList();
         }
 
         @Override

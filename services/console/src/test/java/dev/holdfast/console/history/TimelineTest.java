@@ -31,7 +31,11 @@ class TimelineTest {
 
         Timeline timeline = timeline(lanes);
 
-        assertThat(timeline.lanes()).extracting(Lane::name).hasSize(30).contains("g10", "g39").doesNotContain("g9");
+        assertThat(timeline.lanes())
+                .extracting(Lane::name)
+                .hasSize(30)
+                .contains("g10", "g39")
+                .doesNotContain("g9");
         assertThat(timeline.leftOut())
                 .isEqualTo("10 lanes with an earlier change are left out. 460 lanes without a change are left out.");
     }
@@ -39,8 +43,12 @@ class TimelineTest {
     @Test
     void anOutageOfSecondsAndAStateThatJustBeganAreVisibleInADay() {
         Timeline timeline = timeline(List.of(guest(
-                "db", span(0, 9_000, Kind.WELL), span(9_000, 9_005, Kind.UNCERTAIN), span(9_005, 9_010, Kind.DOWN),
-                span(9_010, DAY, Kind.WELL), span(DAY, DAY, Kind.DOWN))));
+                "db",
+                span(0, 9_000, Kind.WELL),
+                span(9_000, 9_005, Kind.UNCERTAIN),
+                span(9_005, 9_010, Kind.DOWN),
+                span(9_010, DAY, Kind.WELL),
+                span(DAY, DAY, Kind.DOWN))));
 
         List<Bars.Bar> bars = Bars.of(timeline, timeline.lanes().getFirst());
 
@@ -55,7 +63,8 @@ class TimelineTest {
                 .mapToObj(i -> span(i * 86, i * 86 + 86, i % 2 == 0 ? Kind.WELL : Kind.DOWN))
                 .toArray(Span[]::new);
 
-        assertThat(timeline(List.of(guest("db", spans))).lanes().getFirst().spans()).hasSizeLessThan(125);
+        assertThat(timeline(List.of(guest("db", spans))).lanes().getFirst().spans())
+                .hasSizeLessThan(125);
     }
 
     @Test
@@ -88,7 +97,9 @@ class TimelineTest {
     private static Timeline timeline(List<Lane> lanes) {
         Lanes drawn = Bars.drawable(new Lanes(FROM, FROM.plusSeconds(DAY), lanes, List.of()));
         LaneChoice choice = LaneChoice.of(drawn, ALL);
-        List<Lane> masked = choice.lanes().stream().map(lane -> Bars.masked(lane, Secrets.NONE)).toList();
+        List<Lane> masked = choice.lanes().stream()
+                .map(lane -> Bars.masked(lane, Secrets.NONE))
+                .toList();
         return new Timeline(ALL, drawn.from(), drawn.to(), masked, choice.leftOut(), "", null);
     }
 

@@ -30,7 +30,8 @@ public final class Client {
 
         /** The value of a form's field. */
         public String field(String name) {
-            Matcher found = Pattern.compile("name=\"" + name + "\" value=\"([^\"]*)\"").matcher(body());
+            Matcher found =
+                    Pattern.compile("name=\"" + name + "\" value=\"([^\"]*)\"").matcher(body());
             return found.find() ? found.group(1) : "";
         }
     }
@@ -67,7 +68,8 @@ public final class Client {
         if (!request.toString().contains("\nHost:")) {
             request.append("Host: 127.0.0.1:" + port + "\r\n");
         }
-        request.append(cookies.entrySet().stream().map(String::valueOf).collect(Collectors.joining("; ", "Cookie: ", "\r\n")));
+        request.append(
+                cookies.entrySet().stream().map(String::valueOf).collect(Collectors.joining("; ", "Cookie: ", "\r\n")));
         request.append("Content-Length: " + body.length() + "\r\n\r\n" + body);
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(PATIENCE_MS);
@@ -90,13 +92,18 @@ public final class Client {
 
     private Answer read(Socket socket) throws IOException {
         String head = readUntil(socket, "\r\n\r\n");
-        Map<String, String> headers = head.strip().lines().skip(1)
+        Map<String, String> headers = head.strip()
+                .lines()
+                .skip(1)
                 .map(line -> line.split(": ", 2))
                 .collect(Collectors.toMap(line -> line[0].toLowerCase(Locale.ROOT), line -> line[1]));
         if (headers.containsKey("set-cookie")) {
             String[] cookie = headers.get("set-cookie").split(";")[0].split("=", 2);
             cookies.compute(cookie[0], (_, _) -> cookie[1].isEmpty() ? null : cookie[1]);
         }
-        return new Answer(Integer.parseInt(head.split(" ")[1]), headers, socket.getInputStream().readAllBytes());
+        return new Answer(
+                Integer.parseInt(head.split(" ")[1]),
+                headers,
+                socket.getInputStream().readAllBytes());
     }
 }

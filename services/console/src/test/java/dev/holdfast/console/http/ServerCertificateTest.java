@@ -50,8 +50,13 @@ class ServerCertificateTest {
         Path file = state.root().resolve("self-signed.pem");
 
         assertThat(SelfSigned.keptIn(state, List.of()).fingerprint()).isEqualTo(made.fingerprint());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
-        assertThat(PemIdentity.read(file, file).chain().getFirst().getSubjectAlternativeNames().toString())
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(PemIdentity.read(file, file)
+                        .chain()
+                        .getFirst()
+                        .getSubjectAlternativeNames()
+                        .toString())
                 .contains("console.example", "127.0.0.1");
     }
 
@@ -61,7 +66,8 @@ class ServerCertificateTest {
         Path key = folder.resolve("privkey.pem");
         write("EC", true, certificate, key);
         Gate gate = (call, _) -> Response.seeOther("/", Map.of("Set-Cookie", call.setCookie("session", "x", 1)));
-        try (Server server = Server.bind(Endpoint.of("127.0.0.1:0", List.of()), Optional.of(new ServerCertificate(certificate, key)))
+        try (Server server = Server.bind(
+                        Endpoint.of("127.0.0.1:0", List.of()), Optional.of(new ServerCertificate(certificate, key)))
                 .serve("clinic", List.of(), gate)) {
             Certificate old = PemIdentity.read(certificate, key).chain().getFirst();
             assertThat(ask(server, old)).contains("__Host-holdfast-session-8443=x", "; Secure");
@@ -71,7 +77,8 @@ class ServerCertificateTest {
             assertThat(ask(server, old)).contains("303");
 
             write("RSA", true, certificate, key);
-            assertThat(ask(server, PemIdentity.read(certificate, key).chain().getFirst())).contains("303");
+            assertThat(ask(server, PemIdentity.read(certificate, key).chain().getFirst()))
+                    .contains("303");
         }
     }
 
@@ -97,7 +104,8 @@ class ServerCertificateTest {
 
         assertThatThrownBy(() -> new ServerCertificate(certificate, key)).hasMessageContaining("not the key of");
         assertThatThrownBy(() -> new ServerCertificate(key, key)).hasMessageContaining("holds no certificate");
-        assertThatThrownBy(() -> new ServerCertificate(certificate, certificate)).hasMessageContaining("holds no usable key");
+        assertThatThrownBy(() -> new ServerCertificate(certificate, certificate))
+                .hasMessageContaining("holds no usable key");
         assertThatThrownBy(() -> new ServerCertificate(certificate, folder.resolve("none.pem")))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("none.pem cannot be read");
@@ -109,8 +117,9 @@ class ServerCertificateTest {
         KeyPair pair = generator.generateKeyPair();
         X500Principal name = new X500Principal("CN=console.example");
         Date end = Date.from(Instant.parse("2100-01-01T00:00:00Z"));
-        Files.writeString(certificate, pem(
-                new JcaX509v3CertificateBuilder(name, BigInteger.ONE, new Date(0), end, name, pair.getPublic())
+        Files.writeString(
+                certificate,
+                pem(new JcaX509v3CertificateBuilder(name, BigInteger.ONE, new Date(0), end, name, pair.getPublic())
                         .build(new JcaContentSignerBuilder(kind.equals("EC") ? "SHA256withECDSA" : "SHA256withRSA")
                                 .build(pair.getPrivate()))));
         Files.writeString(key, isPkcs8 ? pem(new JcaPKCS8Generator(pair.getPrivate(), null)) : traditional(pair));
@@ -119,8 +128,10 @@ class ServerCertificateTest {
     /** As openssl writes it: an EC key names its curve, which the JDK's encoding leaves to the PKCS #8 around it. */
     private static String traditional(KeyPair pair) throws IOException {
         return pair.getPrivate() instanceof ECPrivateKey ec
-                ? pem(new PemObject("EC PRIVATE KEY", new org.bouncycastle.asn1.sec.ECPrivateKey(
-                        256, ec.getS(), SECObjectIdentifiers.secp256r1).getEncoded()))
+                ? pem(new PemObject(
+                        "EC PRIVATE KEY",
+                        new org.bouncycastle.asn1.sec.ECPrivateKey(256, ec.getS(), SECObjectIdentifiers.secp256r1)
+                                .getEncoded()))
                 : pem(pair.getPrivate());
     }
 
@@ -143,7 +154,8 @@ class ServerCertificateTest {
         context.init(null, trust.getTrustManagers(), null);
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.getOutputStream().write("GET / HTTP/1.0\r\nHost: localhost:8443\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.0\r\nHost: localhost:8443\r\n\r\n".getBytes(StandardCharsets.UTF_8));
             return Client.readUntil(socket, "\r\n\r\n");
         }
     }

@@ -39,7 +39,9 @@ class ServerTest {
     private final List<Route> routes = List.of(
             Route.get("/", request -> Response.html(new TreeMap<>(request.parameters()).toString())),
             Route.get("/long", _ -> Response.html(LONG_PAGE)),
-            Route.get("/own", _ -> new Response.Content(200, "text/html", new byte[1], Map.of("Content-Security-Policy", "own"))),
+            Route.get(
+                    "/own",
+                    _ -> new Response.Content(200, "text/html", new byte[1], Map.of("Content-Security-Policy", "own"))),
             Route.get("/silent", _ -> {
                 throw Failure.noAnswer("no <b>answer</b> from postgres://app:hunter2@db");
             }),
@@ -77,8 +79,10 @@ class ServerTest {
     @ValueSource(strings = {"/", "/nowhere", "/bug", "/assets/console.css"})
     void everyAnswerHasTheSecurityHeaders(String path) {
         assertThat(client.get(path).headers())
-                .containsEntry("content-security-policy", "default-src 'none'; script-src 'self'; style-src 'self'; "
-                        + "img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
+                .containsEntry(
+                        "content-security-policy",
+                        "default-src 'none'; script-src 'self'; style-src 'self'; "
+                                + "img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
                 .containsEntry("x-content-type-options", "nosniff")
                 .containsEntry("referrer-policy", "no-referrer")
                 .containsEntry("cache-control", "no-store")
@@ -97,8 +101,14 @@ class ServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"localhost:1, 200", "LOCALHOST, 200", "[::1]:19100, 200", "other.example:19100, 421",
-        "127.0.0.1.other.example, 421", "192.0.2.1, 421"})
+    @CsvSource({
+        "localhost:1, 200",
+        "LOCALHOST, 200",
+        "[::1]:19100, 200",
+        "other.example:19100, 421",
+        "127.0.0.1.other.example, 421",
+        "192.0.2.1, 421"
+    })
     void onlyItsOwnNamesAreAnswered(String host, int status) {
         assertThat(client.get("/", "Host: " + host).status()).isEqualTo(status);
     }
@@ -107,14 +117,17 @@ class ServerTest {
     void onAnotherAddressItAnswersToTheGivenNamesAndToAnyAddress() {
         Endpoint endpoint = Endpoint.of("0.0.0.0:8443", List.of("Console.Example"));
 
-        assertThat(List.of("console.example:8443", "192.0.2.1:8443", "localhost:8443")).allMatch(endpoint::serves);
+        assertThat(List.of("console.example:8443", "192.0.2.1:8443", "localhost:8443"))
+                .allMatch(endpoint::serves);
         assertThat(endpoint.serves("other.example:8443")).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"8443", ":8443", "127.0.0.1:65536", "https://127.0.0.1:1", "::1:8443"})
     void aWrongAddressIsRefusedWithExamples(String listen) {
-        assertThatThrownBy(() -> Endpoint.of(listen, List.of())).hasMessageContaining(listen).hasMessageContaining("HOST:PORT");
+        assertThatThrownBy(() -> Endpoint.of(listen, List.of()))
+                .hasMessageContaining(listen)
+                .hasMessageContaining("HOST:PORT");
     }
 
     @Test
@@ -132,10 +145,18 @@ class ServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"same-origin, token=right, 303", "same-origin, token=wrong, 403", "same-origin, why=none, 403",
-        "same-site, token=right, 403", "cross-site, token=right, 403", "none, token=right, 403", ", token=right, 403"})
+    @CsvSource({
+        "same-origin, token=right, 303",
+        "same-origin, token=wrong, 403",
+        "same-origin, why=none, 403",
+        "same-site, token=right, 403",
+        "cross-site, token=right, 403",
+        "none, token=right, 403",
+        ", token=right, 403"
+    })
     void aPostNeedsTheTokenAndAPageOfThisConsole(String site, String form, int status) {
-        Answer answer = client.ask("POST", "/act?token=right", form, site == null ? "Origin: null" : "Sec-Fetch-Site: " + site);
+        Answer answer =
+                client.ask("POST", "/act?token=right", form, site == null ? "Origin: null" : "Sec-Fetch-Site: " + site);
 
         assertThat(answer.status()).isEqualTo(status);
         assertThat(posted).hasSize(status == 303 ? 1 : 0);
@@ -186,12 +207,21 @@ class ServerTest {
                 .toList();
 
         assertThat(files).anyMatch(file -> file.startsWith("/webjars/")).contains("/assets/console.css");
-        assertThat(files).allSatisfy(file -> assertThat(client.get(file).status()).as(file).isEqualTo(200));
+        assertThat(files)
+                .allSatisfy(
+                        file -> assertThat(client.get(file).status()).as(file).isEqualTo(200));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/assets/../assets/console.css", "/assets/%2e%2e/assets/console.css", "/assets/",
-        "/webjars/../../../assets/console.css", "/assets/..%2fdev/holdfast/console/Console.class", "/assets/none.css"})
+    @ValueSource(
+            strings = {
+                "/assets/../assets/console.css",
+                "/assets/%2e%2e/assets/console.css",
+                "/assets/",
+                "/webjars/../../../assets/console.css",
+                "/assets/..%2fdev/holdfast/console/Console.class",
+                "/assets/none.css"
+            })
     void noPathLeavesTheFoldersOfFiles(String path) {
         assertThat(client.get(path).status()).isEqualTo(404);
     }
@@ -218,10 +248,12 @@ class ServerTest {
     @Test
     void aStreamThatIsNotReadIsEnded() throws Exception {
         Gate open = (_, behind) -> behind.apply(new Anybody("", Role.LOOK, "right"));
-        try (Server strict = Server.bind(Endpoint.of("127.0.0.1:0", List.of()), Optional.empty(), Duration.ofMillis(100))
+        try (Server strict = Server.bind(
+                                Endpoint.of("127.0.0.1:0", List.of()), Optional.empty(), Duration.ofMillis(100))
                         .serve("clinic", routes, open);
                 Socket _ = new Client(strict.port()).open("GET", "/flood", "")) {
-            assertThat(streaming.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).join(PATIENCE)).isTrue();
+            assertThat(streaming.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).join(PATIENCE))
+                    .isTrue();
         }
     }
 

@@ -183,7 +183,8 @@ class LiveStateTest {
         follow();
         Position newest = new Position(NODE_HEARTBEATS.name(), offsets.get(NODE_HEARTBEATS));
         take(List.of(record(
-                AUDIT_JOURNAL, "",
+                AUDIT_JOURNAL,
+                "",
                 new JournalInput(1, JournalEntry.VERSION, newest, START, null, null, Map.of(), ""))));
         beats(100);
 
@@ -213,7 +214,11 @@ class LiveStateTest {
         }
         take(many);
 
-        assertThat(live.now().events()).hasSize(500).extracting(Occurrence::offset).startsWith(699L).endsWith(200L);
+        assertThat(live.now().events())
+                .hasSize(500)
+                .extracting(Occurrence::offset)
+                .startsWith(699L)
+                .endsWith(200L);
     }
 
     @Test
@@ -231,10 +236,21 @@ class LiveStateTest {
         follow();
         GuestSpec plain = Guests.named("gone");
         GuestSpec gone = new GuestSpec(
-                plain.name(), plain.command(), Map.of("LICENCE", "marked-value"), plain.volume(), null, plain.port(),
-                plain.probe(), plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(),
+                plain.name(),
+                plain.command(),
+                Map.of("LICENCE", "marked-value"),
+                plain.volume(),
+                null,
+                plain.port(),
+                plain.probe(),
+                plain.restart(),
+                plain.replication(),
+                null,
+                plain.requestedState(),
+                plain.nodes(),
                 plain.stopGrace());
-        take(List.of(record(CLUSTER_EVENTS, "gone", new Decision(1, null, new GuestEvent.GuestDeclared("gone", gone)))));
+        take(List.of(
+                record(CLUSTER_EVENTS, "gone", new Decision(1, null, new GuestEvent.GuestDeclared("gone", gone)))));
         live.lost("The log does not answer.");
         take(entities(afterLoss));
 
@@ -272,9 +288,25 @@ class LiveStateTest {
     }
 
     private Received beat() {
-        return record(NODE_HEARTBEATS, "a", new Heartbeat(
-                "a", "topic", new Incarnation(1, 1), "boot", 1, Map.of(), 0, -1, time, Duration.ofSeconds(10),
-                Duration.ofSeconds(5), "process", 1, Map.of(), null));
+        return record(
+                NODE_HEARTBEATS,
+                "a",
+                new Heartbeat(
+                        "a",
+                        "topic",
+                        new Incarnation(1, 1),
+                        "boot",
+                        1,
+                        Map.of(),
+                        0,
+                        -1,
+                        time,
+                        Duration.ofSeconds(10),
+                        Duration.ofSeconds(5),
+                        "process",
+                        1,
+                        Map.of(),
+                        null));
     }
 
     private Received record(Topic topic, String key, Record body) {

@@ -2,9 +2,9 @@ package dev.holdfast.console.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.Person;
@@ -27,7 +27,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterAccountsTest {
 
     private static final ClusterConfig CONFIG = new ClusterConfig(
-                    "clinic", "A".repeat(22), new Net("127.99"), List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty())
+                    "clinic",
+                    "A".repeat(22),
+                    new Net("127.99"),
+                    List.of("a", "b", "c"),
+                    "fast",
+                    Optional.empty(),
+                    Optional.empty())
             .secured(true);
 
     @TempDir
@@ -35,8 +41,10 @@ class ClusterAccountsTest {
 
     @Test
     void onlyABrokersRefusalOfThePasswordIsAWrongPassword() {
-        assertThat(ClusterAccounts.meaningOf(new SaslAuthenticationException("no"))).isEqualTo(new Proof.Refused());
-        assertThat(ClusterAccounts.meaningOf(new SslAuthenticationException("no"))).isInstanceOf(Proof.NoAnswer.class);
+        assertThat(ClusterAccounts.meaningOf(new SaslAuthenticationException("no")))
+                .isEqualTo(new Proof.Refused());
+        assertThat(ClusterAccounts.meaningOf(new SslAuthenticationException("no")))
+                .isInstanceOf(Proof.NoAnswer.class);
         assertThat(ClusterAccounts.meaningOf(new TimeoutException("no"))).isInstanceOf(Proof.NoAnswer.class);
     }
 
@@ -44,8 +52,10 @@ class ClusterAccountsTest {
     void theRoleIsThatOfTheAccessListWhileItHasTheSamePassword() {
         AccessList list = AccessList.NONE.withPerson("nightshift", Optional.of(Person.with(Role.OPERATE, "new")));
 
-        assertThat(ClusterAccounts.inList(list, "nightshift", Tokens.hash("new"))).isEqualTo(new Proof.Proven(Role.OPERATE));
-        assertThat(ClusterAccounts.inList(list, "nightshift", Tokens.hash("old"))).isEqualTo(new Proof.Refused());
+        assertThat(ClusterAccounts.inList(list, "nightshift", Tokens.hash("new")))
+                .isEqualTo(new Proof.Proven(Role.OPERATE));
+        assertThat(ClusterAccounts.inList(list, "nightshift", Tokens.hash("old")))
+                .isEqualTo(new Proof.Refused());
         assertThat(ClusterAccounts.inList(list, "dayshift", Tokens.hash("new"))).isEqualTo(new Proof.Refused());
     }
 
@@ -67,9 +77,13 @@ class ClusterAccountsTest {
         assertThat(LeastRights.auditor(CONFIG, folder, Map.of())).isEmpty();
         folder.secrets().create(CONFIG);
 
-        assertThat(LeastRights.auditor(CONFIG, folder, Map.of())).contains(new Credentials.NameAndPassword(
-                "auditor", folder.secrets().passwordOf("auditor"), folder.secrets().authority()));
-        assertThat(LeastRights.auditor(CONFIG, folder, Map.of("HOLDFAST_USER", "nightshift"))).isEmpty();
+        assertThat(LeastRights.auditor(CONFIG, folder, Map.of()))
+                .contains(new Credentials.NameAndPassword(
+                        "auditor",
+                        folder.secrets().passwordOf("auditor"),
+                        folder.secrets().authority()));
+        assertThat(LeastRights.auditor(CONFIG, folder, Map.of("HOLDFAST_USER", "nightshift")))
+                .isEmpty();
         assertThat(LeastRights.auditor(CONFIG.secured(false), folder, Map.of())).isEmpty();
     }
 
@@ -80,7 +94,8 @@ class ClusterAccountsTest {
         writeAuthority(folder.secrets().authority(), 2);
 
         writeAuthority(ofNode, 1);
-        assertThat(LeastRights.authority(CONFIG, folder)).isEqualTo(folder.secrets().authority());
+        assertThat(LeastRights.authority(CONFIG, folder))
+                .isEqualTo(folder.secrets().authority());
         writeAuthority(ofNode, 3);
         assertThat(LeastRights.authority(CONFIG, folder)).isEqualTo(ofNode);
     }
@@ -88,6 +103,10 @@ class ClusterAccountsTest {
     private static void writeAuthority(Path file, long version) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "certificates");
-        Files.writeString(AccessList.beside(file), AccessList.NONE.with(new AccessList.Revision(version, "", "", "")).json());
+        Files.writeString(
+                AccessList.beside(file),
+                AccessList.NONE
+                        .with(new AccessList.Revision(version, "", "", ""))
+                        .json());
     }
 }

@@ -39,10 +39,14 @@ class LoginGateTest {
     private static final String PASSWORD = "right-password";
     private static final String REACHED = "reached the cluster";
     private static final List<Route> ROUTES = List.of(
-            Route.get("/", request -> Response.html("'" + request.visitor().name() + "' may " + request.visitor().role())),
+            Route.get(
+                    "/",
+                    request -> Response.html("'" + request.visitor().name() + "' may "
+                            + request.visitor().role())),
             Route.get("/stream", _ -> new Response.Stream(List::of)),
             Route.get("/act", _ -> Response.html("question")),
-            Route.post("/act", request -> Response.html(request.visitor().connect().user())));
+            Route.post(
+                    "/act", request -> Response.html(request.visitor().connect().user())));
 
     @TempDir
     Path folder;
@@ -104,7 +108,10 @@ class LoginGateTest {
 
     private Answer logIn(String name, String password, String next) {
         String token = browser.get("/login").field("token");
-        return browser.post("/login", Link.to("", "token", token, "name", name, "password", password, "next", next).substring(1));
+        return browser.post(
+                "/login",
+                Link.to("", "token", token, "name", name, "password", password, "next", next)
+                        .substring(1));
     }
 
     /** Every page of the layout has the form to log out. */
@@ -150,7 +157,9 @@ class LoginGateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"//other.example", "/\\other.example", "https://other.example", "/\t/other.example", "/\r\nA: b"})
+    @ValueSource(
+            strings = {"//other.example", "/\\other.example", "https://other.example", "/\t/other.example", "/\r\nA: b"
+            })
     void aLoginLeadsToNoOtherSite(String next) {
         assertThat(logIn("nightshift", PASSWORD, next).headers()).containsEntry("location", "/");
     }
@@ -163,7 +172,9 @@ class LoginGateTest {
         String own = browser.get("/login").field("token");
 
         assertThat(browser.post("/login", form + ofAnotherBrowser).status()).isEqualTo(403);
-        assertThat(browser.ask("POST", "/login", form + own, "Sec-Fetch-Site: cross-site").status()).isEqualTo(403);
+        assertThat(browser.ask("POST", "/login", form + own, "Sec-Fetch-Site: cross-site")
+                        .status())
+                .isEqualTo(403);
         assertThat(browser.get("/").status()).isEqualTo(303);
     }
 
@@ -188,7 +199,8 @@ class LoginGateTest {
         browser.cookies().clear();
         logIn("nightshift", PASSWORD);
 
-        assertThat(waits).extracting(Duration::toMillis)
+        assertThat(waits)
+                .extracting(Duration::toMillis)
                 .containsExactly(0L, 500L, 1000L, 2000L, 4000L, 8000L, 16_000L, 0L, 16_000L, 0L);
     }
 
@@ -199,7 +211,8 @@ class LoginGateTest {
             attempts.run("192.0.2.1", "nightshift", Proof.Refused::new);
         }
 
-        assertThatThrownBy(() -> attempts.run("192.0.2.1", "nightshift", () -> verdict)).hasMessageContaining("Too many");
+        assertThatThrownBy(() -> attempts.run("192.0.2.1", "nightshift", () -> verdict))
+                .hasMessageContaining("Too many");
         assertThat(attempts.run("192.0.2.2", "nightshift", () -> verdict)).isEqualTo(verdict);
     }
 
@@ -210,7 +223,9 @@ class LoginGateTest {
         Answer answer = logIn("nightshift", PASSWORD);
 
         assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body()).contains("The cluster does not answer.", "holdfast doctor").doesNotContain("Wrong");
+        assertThat(answer.body())
+                .contains("The cluster does not answer.", "holdfast doctor")
+                .doesNotContain("Wrong");
         assertThat(browser.get("/").status()).isEqualTo(303);
     }
 
@@ -297,7 +312,8 @@ class LoginGateTest {
     @Test
     void afterARestartAPersonGoesOnLookingAndLogsInBeforeActing() {
         logIn("nightshift", PASSWORD);
-        assertThat(folder.resolve("sessions-1")).content()
+        assertThat(folder.resolve("sessions-1"))
+                .content()
                 .doesNotContain(PASSWORD)
                 .doesNotContain(browser.cookies().values());
 
@@ -364,7 +380,8 @@ class LoginGateTest {
     void aLinkFromAnotherSiteIsAskedForOnceMoreSoThatTheCookieComes() {
         String again = "/login?next=%2Fact&again=yes";
 
-        assertThat(browser.get("/login?next=%2Fact", "Sec-Fetch-Site: cross-site").headers())
+        assertThat(browser.get("/login?next=%2Fact", "Sec-Fetch-Site: cross-site")
+                        .headers())
                 .containsEntry("refresh", "0; url=" + again);
         assertThat(browser.get(again, "Sec-Fetch-Site: cross-site").headers()).doesNotContainKey("refresh");
         logIn("nightshift", PASSWORD);
@@ -382,10 +399,13 @@ class LoginGateTest {
         assertThat(browser.get("/?secret=" + secret + "&range=1h").headers()).containsEntry("location", "/?range=1h");
 
         assertThat(browser.get("/").body()).isEqualTo("'' may administrate");
-        assertThat(new Client(server.port()).get("/?secret=" + secret, "Sec-Fetch-Site: cross-site").headers())
+        assertThat(new Client(server.port())
+                        .get("/?secret=" + secret, "Sec-Fetch-Site: cross-site")
+                        .headers())
                 .containsEntry("refresh", "0; url=/")
                 .containsKey("set-cookie");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret().file()))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret().file())))
+                .isEqualTo("rw-------");
     }
 
     @Test

@@ -30,7 +30,10 @@ class ManyGuestsIT {
         Reading many = SampleReadings.with500Guests(SampleReadings.well());
         Instant begun = Instant.now();
         Readings readings = () -> new Reading(
-                many.at().plus(Duration.between(begun, Instant.now())), many.overview(), many.events(), "",
+                many.at().plus(Duration.between(begun, Instant.now())),
+                many.overview(),
+                many.events(),
+                "",
                 many.secrets());
         Pages pages = new Pages("clinic", readings, new EmptyPast(), new Acts(SampleReadings.CONFIG, readings));
         try (Server server = Server.forVisitor(pages.routes(), SampleReadings.visitor(Role.ADMINISTRATE));
@@ -42,8 +45,11 @@ class ManyGuestsIT {
             System.out.println("measured: the first page with 500 guests is loaded in " + first
                     + " ms at the first request, and in " + later + " ms at a later one");
 
-            assertThat(tab.evaluate("document.querySelectorAll('#guest-list tbody tr').length").asInt()).isEqualTo(50);
-            assertThat(tab.evaluate("document.getElementById('all-guests').innerText").asText())
+            assertThat(tab.evaluate("document.querySelectorAll('#guest-list tbody tr').length")
+                            .asInt())
+                    .isEqualTo(50);
+            assertThat(tab.evaluate("document.getElementById('all-guests').innerText")
+                            .asText())
                     .isEqualTo("All 500 guests");
             assertThat(later).isBetween(1L, 999L);
         }

@@ -51,7 +51,8 @@ class PagesTest {
     @Test
     void aGuestOnASilentNodeIsNotSaidToAnswer() {
         assertThat(Site.text(new Site(SampleReadings.nodeSilent()).page("/")))
-                .contains("billing not heard of a").doesNotContain("billing answers a ");
+                .contains("billing not heard of a")
+                .doesNotContain("billing answers a ");
     }
 
     @Test
@@ -94,23 +95,28 @@ class PagesTest {
     void eachKindOfOldDataEndsAllIsWellOnEveryPage() {
         Reading well = SampleReadings.well();
         Map<String, Reading> old = Map.of(
-                "log", SampleReadings.aged(well, Duration.ofSeconds(5), Duration.ZERO),
-                "decisions", SampleReadings.aged(well, Duration.ZERO, Timing.DEFAULT.lease()),
-                "problem", new Reading(well.at(), well.overview(), well.events(), "No broker answers."),
-                "unread", new Reading(well.at(), null, List.of(), ""));
+                "log",
+                SampleReadings.aged(well, Duration.ofSeconds(5), Duration.ZERO),
+                "decisions",
+                SampleReadings.aged(well, Duration.ZERO, Timing.DEFAULT.lease()),
+                "problem",
+                new Reading(well.at(), well.overview(), well.events(), "No broker answers."),
+                "unread",
+                new Reading(well.at(), null, List.of(), ""));
 
         old.forEach((kind, reading) -> {
             Site site = new Site(reading);
             assertThat(site.page("/")).contains("data-old=\"" + kind + "\"", "<title>Not known");
-            assertThat(site.everything()).allSatisfy(answer -> assertThat(answer)
-                    .doesNotContain("All is well", "class=\"i ok\"", ">answers<", "href=\"/act"));
+            assertThat(site.everything())
+                    .allSatisfy(answer -> assertThat(answer)
+                            .doesNotContain("All is well", "class=\"i ok\"", ">answers<", "href=\"/act"));
         });
     }
 
     @Test
     void aLogThatPausesIsNotWellEvenBeforeItIsOld() {
-        String page = new Site(SampleReadings.aged(SampleReadings.well(), Duration.ofSeconds(3), Duration.ZERO))
-                .page("/");
+        String page =
+                new Site(SampleReadings.aged(SampleReadings.well(), Duration.ofSeconds(3), Duration.ZERO)).page("/");
 
         assertThat(page).contains("No heartbeat for 3 s").doesNotContain("All is well", "data-old");
     }
@@ -162,7 +168,9 @@ class PagesTest {
         assertThat(Site.all(GUEST, first)).hasSize(50);
         assertThat(Site.text(first)).contains("500 guests are down and wait, and no other", "All 500 guests");
         assertThat(Site.all("data-need=\"(\\w+)\"", first)).containsExactly("guest", "node");
-        assertThat(Site.all(GUEST, site.page("/guests", "page", "10"))).startsWith("guest-451").endsWith("guest-500");
+        assertThat(Site.all(GUEST, site.page("/guests", "page", "10")))
+                .startsWith("guest-451")
+                .endsWith("guest-500");
         assertThat(Site.all(GUEST, site.page("/guests", "page", "99"))).endsWith("guest-500");
     }
 
@@ -172,7 +180,8 @@ class PagesTest {
 
         assertThat(Site.all(GUEST, site.page("/guests", "q", "SHOP"))).containsExactly("shop-db");
         assertThat(Site.all(GUEST, site.page("/guests", "show", "Trouble"))).containsExactly("billing");
-        assertThat(Site.all("data-on=\"(\\w+)\"", site.page("/guests", "q", "b"))).containsOnly("b");
+        assertThat(Site.all("data-on=\"(\\w+)\"", site.page("/guests", "q", "b")))
+                .containsOnly("b");
         assertThat(site.page("/guests", "q", "a")).contains("No guest fits");
     }
 
@@ -190,19 +199,27 @@ class PagesTest {
     @Test
     void noPageUsesAnIdTwice() {
         assertThat(new Site(SampleReadings.guestWaits()).everything())
-                .allSatisfy(answer -> assertThat(Site.all("\\sid=\"([^\"]+)\"", answer)).doesNotHaveDuplicates());
+                .allSatisfy(answer ->
+                        assertThat(Site.all("\\sid=\"([^\"]+)\"", answer)).doesNotHaveDuplicates());
     }
 
     /** Billing waits, and its program has printed that. */
     private static Reading failing(String error) {
         Reading waits = SampleReadings.guestWaits();
         Overview was = waits.overview();
-        Cause cause = ((Occurrence.Decided) waits.events().getFirst()).decision().cause();
+        Cause cause =
+                ((Occurrence.Decided) waits.events().getFirst()).decision().cause();
         Decision said = new Decision(999, cause, new GuestEvent.GuestUnanswering("billing", "a", 1, error));
         return new Reading(
                 waits.at(),
-                new Overview(was.state(), was.beats(), Duration.ZERO, Duration.ZERO, Map.of(),
-                        Map.of("billing", new HealthFacts.Failure("a", error, true)), List.of()),
+                new Overview(
+                        was.state(),
+                        was.beats(),
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        Map.of(),
+                        Map.of("billing", new HealthFacts.Failure("a", error, true)),
+                        List.of()),
                 List.of(new Occurrence.Decided(waits.at(), 999, said)),
                 "");
     }

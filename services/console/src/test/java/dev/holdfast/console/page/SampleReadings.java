@@ -52,7 +52,12 @@ public final class SampleReadings {
     public static final List<String> GUESTS = List.of("billing", "mail", "shop-db", "wiki");
 
     public static final ClusterConfig CONFIG = new ClusterConfig(
-            "clinic", "AAAAAAAAAAAAAAAAAAAAAA", new Net("127.80"), List.of("a", "b", "c"), "default", Optional.empty(),
+            "clinic",
+            "AAAAAAAAAAAAAAAAAAAAAA",
+            new Net("127.80"),
+            List.of("a", "b", "c"),
+            "default",
+            Optional.empty(),
             Optional.empty());
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T03:11:00Z");
@@ -90,7 +95,13 @@ public final class SampleReadings {
         Overview was = reading.overview();
         return new Reading(
                 reading.at().plus(age),
-                new Overview(was.state(), was.beats(), age, undecided, was.lastOutages(), was.lastFailures(),
+                new Overview(
+                        was.state(),
+                        was.beats(),
+                        age,
+                        undecided,
+                        was.lastOutages(),
+                        was.lastFailures(),
                         was.reported()),
                 reading.events(),
                 "");
@@ -101,11 +112,31 @@ public final class SampleReadings {
         ClusterState state = reading.overview().state();
         GuestState like = state.guests().get("billing");
         Map<String, GuestState> guests = new TreeMap<>();
-        IntStream.rangeClosed(1, 500).mapToObj("guest-%03d"::formatted).forEach(name -> guests.put(name, new GuestState(
-                name, spec(name), like.requested(), false, like.phase(), like.runners(), like.discharged(),
-                like.lastWriter(), like.replicas(), like.liveCopies(), like.promotedFrom(), like.asideAsked(),
-                like.move(),
-                like.finalSnapshot(), 0, like.attempts(), like.outage(), like.waiting(), false, like.replication())));
+        IntStream.rangeClosed(1, 500)
+                .mapToObj("guest-%03d"::formatted)
+                .forEach(name -> guests.put(
+                        name,
+                        new GuestState(
+                                name,
+                                spec(name),
+                                like.requested(),
+                                false,
+                                like.phase(),
+                                like.runners(),
+                                like.discharged(),
+                                like.lastWriter(),
+                                like.replicas(),
+                                like.liveCopies(),
+                                like.promotedFrom(),
+                                like.asideAsked(),
+                                like.move(),
+                                like.finalSnapshot(),
+                                0,
+                                like.attempts(),
+                                like.outage(),
+                                like.waiting(),
+                                false,
+                                like.replication())));
         return withState(reading, ClusterView.of(state).with(Progress.of(state), state.nodes(), guests));
     }
 
@@ -113,14 +144,19 @@ public final class SampleReadings {
     public static Reading with(Reading reading, Attention attention) {
         ClusterState state = reading.overview().state();
         ClusterView view = new ClusterView(
-                state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),
-                state.answered(), attention);
+                state.settings(),
+                state.suspended(),
+                state.frozen(),
+                state.coldStart(),
+                state.epochs(),
+                state.answered(),
+                attention);
         return withState(reading, view.with(Progress.of(state), state.nodes(), state.guests()));
     }
 
     private static Reading withState(Reading reading, ClusterState state) {
-        return new Reading(reading.at(), new Overview(state, reading.overview().beats(), Map.of()), reading.events(),
-                "");
+        return new Reading(
+                reading.at(), new Overview(state, reading.overview().beats(), Map.of()), reading.events(), "");
     }
 
     /** A person of that role, called nightshift, who cannot connect. */
@@ -139,11 +175,17 @@ public final class SampleReadings {
     private static GuestSpec spec(String name) {
         boolean isBilling = name.equals("billing");
         return new GuestSpec(
-                name, List.of("run", SECRET), Map.of("LICENCE", SECRET), VolumeKind.DIRECTORY, null, 9000,
+                name,
+                List.of("run", SECRET),
+                Map.of("LICENCE", SECRET),
+                VolumeKind.DIRECTORY,
+                null,
+                9000,
                 new ProbeSpec.Sql("jdbc:postgresql://db/" + SECRET, "app", SECRET, "select 1", ProbeTiming.DEFAULT),
                 RestartPolicy.DEFAULT,
                 new ReplicationPolicy(Duration.ofSeconds(isBilling ? 20 : 5), Duration.ofMillis(500), 3),
-                isBilling ? Duration.ofSeconds(1) : null, RequestedState.STARTED,
+                isBilling ? Duration.ofSeconds(1) : null,
+                RequestedState.STARTED,
                 isBilling ? new NodeRules(List.of(), List.of("a"), false, true) : NodeRules.ANY,
                 GuestSpec.DEFAULT_STOP_GRACE);
     }

@@ -53,7 +53,10 @@ final class Site {
         for (int i = 0; i < namesAndValues.length; i += 2) {
             parameters.put(namesAndValues[i], namesAndValues[i + 1]);
         }
-        Route route = routes.stream().filter(each -> each.path().equals(path)).findFirst().orElseThrow();
+        Route route = routes.stream()
+                .filter(each -> each.path().equals(path))
+                .findFirst()
+                .orElseThrow();
         return route.answer().apply(new Request(path, parameters, SampleReadings.visitor(role)));
     }
 
@@ -78,12 +81,17 @@ final class Site {
 
     /** What a person reads while the page gets its updates. */
     static String text(String html) {
-        return html.replaceAll("<span class=\"was\">[^<]*</span>", "").replaceAll("<[^>]*>", " ")
+        return html.replaceAll("<span class=\"was\">[^<]*</span>", "")
+                .replaceAll("<[^>]*>", " ")
                 .replaceAll("\\s+", " ");
     }
 
     /** The first group of every match. */
     static List<String> all(String pattern, String html) {
-        return Pattern.compile(pattern).matcher(html).results().map(found -> found.group(1)).toList();
+        return Pattern.compile(pattern)
+                .matcher(html)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 }

@@ -59,14 +59,16 @@ class UpdatesTest {
         Site site = new Site(SampleReadings.well());
         Response.Feed feed = site.stream();
         String page = site.page("/");
-        assertThat(names(feed.next())).contains("verdict", "needs", "guest-list", "node-list", "event-list")
+        assertThat(names(feed.next()))
+                .contains("verdict", "needs", "guest-list", "node-list", "event-list")
                 .allMatch(id -> id.equals("tick") || page.contains("id=\"" + id + "\""));
 
         site.becomes(SampleReadings.aged(SampleReadings.well(), Duration.ofSeconds(1), Duration.ZERO));
         assertThat(names(feed.next())).containsExactly("tick");
 
         site.becomes(SampleReadings.nodeSilent());
-        assertThat(names(feed.next())).contains("verdict", "needs", "row-node-a")
+        assertThat(names(feed.next()))
+                .contains("verdict", "needs", "row-node-a")
                 .doesNotContain("node-list", "row-node-b");
     }
 
@@ -77,8 +79,8 @@ class UpdatesTest {
     }
 
     private static Part row(String id, String state, int age) {
-        return new Part(id,
-                "<li id=\"%s\">%s <span class=\"age\" data-age=\"%d\">%<d s</span></li>".formatted(id, state, age));
+        return new Part(
+                id, "<li id=\"%s\">%s <span class=\"age\" data-age=\"%d\">%<d s</span></li>".formatted(id, state, age));
     }
 
     private static List<String> names(List<Response.Event> events) {

@@ -124,12 +124,18 @@ class SiteWatchTest {
     }
 
     private static Summary summary(String id, SiteState state, String sentence, int ageSeconds) {
-        return new Summary("clinic", id.repeat(22), "", Duration.ofSeconds(ageSeconds),
+        return new Summary(
+                "clinic",
+                id.repeat(22),
+                "",
+                Duration.ofSeconds(ageSeconds),
                 new Summary.Facts(state, sentence, "", 3, 3, 2, 2, Duration.ofSeconds(4)));
     }
 
     private AllSites all() {
-        return AllSites.of(watches.stream().map(watch -> watch.row(time.toNanos(), START.plus(time))).toList());
+        return AllSites.of(watches.stream()
+                .map(watch -> watch.row(time.toNanos(), START.plus(time)))
+                .toList());
     }
 
     private SiteRow row() {

@@ -32,10 +32,15 @@ class SitesFileTest {
         List<Site> sites = SitesFile.read(examples.resolve("sites.yaml"));
 
         assertThat(sites.getFirst().clusterYaml()).isEqualTo(examples.resolve("main/cluster.yaml"));
-        assertThat(sites.getLast()).isEqualTo(new Site(
-                "Island clinic", examples.resolve("island/cluster.yaml"), "nightshift",
-                examples.resolve("island/nightshift.password"), ZoneId.of("Atlantic/Azores"),
-                URI.create("https://island.example.org:8443"), ""));
+        assertThat(sites.getLast())
+                .isEqualTo(new Site(
+                        "Island clinic",
+                        examples.resolve("island/cluster.yaml"),
+                        "nightshift",
+                        examples.resolve("island/nightshift.password"),
+                        ZoneId.of("Atlantic/Azores"),
+                        URI.create("https://island.example.org:8443"),
+                        ""));
     }
 
     @ParameterizedTest
@@ -67,7 +72,9 @@ class SitesFileTest {
         List<Site> sites = read("sites:\n- {label: West, cluster: w}\n- " + entry + "\n- {label: North, cluster: n}\n");
 
         assertThat(sites).extracting(Site::isBroken).containsExactly(false, true, false);
-        assertThat(sites.get(1).problem()).contains("sites.yaml, site at line 3", problem).doesNotContain("hunter2");
+        assertThat(sites.get(1).problem())
+                .contains("sites.yaml, site at line 3", problem)
+                .doesNotContain("hunter2");
     }
 
     @Test
@@ -90,8 +97,12 @@ class SitesFileTest {
         assertThat(environment).isEmpty();
 
         SiteProcess.setLogin(sites.getLast(), environment);
-        assertThat(environment).isEqualTo(
-                Map.of("HOLDFAST_USER", "auditor", "HOLDFAST_PASSWORD_FILE", folder.resolve("p").toString()));
+        assertThat(environment)
+                .isEqualTo(Map.of(
+                        "HOLDFAST_USER",
+                        "auditor",
+                        "HOLDFAST_PASSWORD_FILE",
+                        folder.resolve("p").toString()));
     }
 
     private List<Site> read(String text) throws IOException {

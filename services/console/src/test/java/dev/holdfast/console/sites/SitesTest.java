@@ -27,7 +27,8 @@ class SitesTest {
                 Thread.sleep(50);
             }
             assertThat(sites.now().sentence()).isEqualTo("West is not reached.");
-            children = ProcessHandle.current().children()
+            children = ProcessHandle.current()
+                    .children()
                     .filter(child -> child.info().commandLine().orElse("").contains("-XX:+ExitOnOutOfMemoryError"))
                     .toList();
         }

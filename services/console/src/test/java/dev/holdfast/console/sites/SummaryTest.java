@@ -29,14 +29,34 @@ class SummaryTest {
         ClusterState state = well.state();
         GuestState was = state.guests().get("mail");
         Map<String, GuestState> guests = new TreeMap<>(state.guests());
-        guests.put("mail", new GuestState(
-                "mail", was.spec(), was.requested(), false, was.phase(), was.runners(), was.discharged(),
-                was.lastWriter(), Map.of(), was.liveCopies(), was.promotedFrom(), was.asideAsked(), was.move(),
-                was.finalSnapshot(), 0, was.attempts(), was.outage(), was.waiting(), false, was.replication()));
+        guests.put(
+                "mail",
+                new GuestState(
+                        "mail",
+                        was.spec(),
+                        was.requested(),
+                        false,
+                        was.phase(),
+                        was.runners(),
+                        was.discharged(),
+                        was.lastWriter(),
+                        Map.of(),
+                        was.liveCopies(),
+                        was.promotedFrom(),
+                        was.asideAsked(),
+                        was.move(),
+                        was.finalSnapshot(),
+                        0,
+                        was.attempts(),
+                        was.outage(),
+                        was.waiting(),
+                        false,
+                        was.replication()));
         ClusterState without = ClusterView.of(state).with(Progress.of(state), state.nodes(), guests);
 
         assertThat(facts(well).oldestCopy()).isNotNull();
-        assertThat(facts(new Overview(without, well.beats(), Map.of())).oldestCopy()).isNull();
+        assertThat(facts(new Overview(without, well.beats(), Map.of())).oldestCopy())
+                .isNull();
     }
 
     @Test

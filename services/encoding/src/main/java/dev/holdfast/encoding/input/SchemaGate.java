@@ -33,7 +33,8 @@ public final class SchemaGate {
         if (!isEarly) {
             return record;
         }
-        String refusal = ByteBuffer.wrap(record.value()).getInt(1) + ": not in force yet; run 'holdfast schemas register'";
+        String refusal =
+                ByteBuffer.wrap(record.value()).getInt(1) + ": not in force yet; run 'holdfast schemas register'";
         Map<String, byte[]> headers = new HashMap<>(record.headers());
         headers.put(KeptHeaders.REFUSED_SCHEMA, refusal.getBytes(StandardCharsets.UTF_8));
         return record.with(headers);

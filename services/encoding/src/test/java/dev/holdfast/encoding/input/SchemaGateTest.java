@@ -19,7 +19,8 @@ class SchemaGateTest {
 
     private static final SchemaCatalogue CATALOGUE = SchemaCatalogue.load();
     private static final Codecs NEWEST = new Codecs(SchemaIds.derived(CATALOGUE));
-    private static final Codecs OLDER = new Codecs(SchemaIds.given(CATALOGUE, RegisteredSchemas.ofFirstRelease(CATALOGUE)));
+    private static final Codecs OLDER =
+            new Codecs(SchemaIds.given(CATALOGUE, RegisteredSchemas.ofFirstRelease(CATALOGUE)));
 
     @Test
     void alertsAreNotTurnedOnBeforeTheirSchemasAreInForceAlsoInALaterReplay() {
@@ -41,7 +42,10 @@ class SchemaGateTest {
         byte[] value = NEWEST.of(TopicCatalogue.OPERATOR_COMMANDS)
                 .encode(new OperatorCommand("id", "who", "why", Instant.EPOCH, request));
         return new Consumed(
-                new Position(TopicCatalogue.OPERATOR_COMMANDS.name(), 3), Instant.EPOCH,
-                request.target().getBytes(StandardCharsets.UTF_8), value, Map.of());
+                new Position(TopicCatalogue.OPERATOR_COMMANDS.name(), 3),
+                Instant.EPOCH,
+                request.target().getBytes(StandardCharsets.UTF_8),
+                value,
+                Map.of());
     }
 }

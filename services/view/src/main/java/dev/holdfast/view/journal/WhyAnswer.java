@@ -34,9 +34,10 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
      * @throws Failure if the journal has no such subject
      */
     public static WhyAnswer of(Why why, String subject, boolean node) {
-        Explanation explanation = explain(why, subject, node).orElseThrow(() -> Failure.badInput(
-                "the journal has no guest, node or decision '" + subject + "'. Guests and nodes: "
-                        + (why.names().isEmpty() ? "none yet" : String.join(", ", why.names()))));
+        Explanation explanation = explain(why, subject, node)
+                .orElseThrow(() -> Failure.badInput(
+                        "the journal has no guest, node or decision '" + subject + "'. Guests and nodes: "
+                                + (why.names().isEmpty() ? "none yet" : String.join(", ", why.names()))));
         return new WhyAnswer(explanation, why.obstacle(), !node && why.isAmbiguous(subject));
     }
 
@@ -78,21 +79,31 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
         Told main = explanation.decision();
         Decision decision = main.decision();
         List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("decided", time(main) + ", decision " + decision.sequence() + ", journal entry "
-                + main.entry() + ", heartbeat log offset " + decision.cause().logOffset()));
-        facts.add(new Fact("rule", decision.cause().rule() + ": " + RuleWords.of(decision.cause().rule())));
+        facts.add(new Fact(
+                "decided",
+                time(main) + ", decision " + decision.sequence() + ", journal entry " + main.entry()
+                        + ", heartbeat log offset " + decision.cause().logOffset()));
+        facts.add(new Fact(
+                "rule",
+                decision.cause().rule() + ": " + RuleWords.of(decision.cause().rule())));
         facts.add(new Fact("input", decision.cause().input() + ": " + main.input()));
         List<Evidence> evidence = decision.cause().evidence();
         for (Evidence each : evidence) {
-            facts.add(new Fact("evidence", each.witness() + "/" + each.incarnation() + ": its heartbeats at offsets "
-                    + each.baseOffset() + " and " + each.offset() + " confirm " + Span.of(each.proven())
-                    + " of the silence"));
+            facts.add(new Fact(
+                    "evidence",
+                    each.witness() + "/" + each.incarnation() + ": its heartbeats at offsets "
+                            + each.baseOffset() + " and " + each.offset() + " confirm " + Span.of(each.proven())
+                            + " of the silence"));
         }
         if (main.needed() != null && !evidence.isEmpty()) {
-            String proven = Span.of(Majority.provenByWitnesses(evidence.stream().map(Evidence::proven).toList()));
-            facts.add(new Fact("proven", proven + " by at least " + Majority.WITNESSES + " of them, needed "
-                    + Span.of(main.needed()) + " (the node's lease and watchdog timeout, plus the margin of profile "
-                    + main.profile() + ")"));
+            String proven = Span.of(Majority.provenByWitnesses(
+                    evidence.stream().map(Evidence::proven).toList()));
+            facts.add(new Fact(
+                    "proven",
+                    proven + " by at least " + Majority.WITNESSES + " of them, needed "
+                            + Span.of(main.needed())
+                            + " (the node's lease and watchdog timeout, plus the margin of profile "
+                            + main.profile() + ")"));
         }
         return facts;
     }
@@ -108,15 +119,22 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
         if (!explanation.refused().isEmpty()) {
             lines.add("");
             lines.add("Nodes that could not take it:");
-            explanation.refused().forEach(refusal -> lines.add("  %-10s %s  (%s)".formatted(
-                    refusal.node(), refusal.reason(), refusal.rule())));
+            explanation
+                    .refused()
+                    .forEach(refusal ->
+                            lines.add("  %-10s %s  (%s)".formatted(refusal.node(), refusal.reason(), refusal.rule())));
         }
         if (explanation.chain().size() > 1) {
             lines.add("");
             lines.add("Decisions before and after:");
-            explanation.chain().forEach(told -> lines.add("  %s  %5d  %-20s %s".formatted(
-                    time(told), told.decision().sequence(), told.decision().cause().rule(),
-                    told.decision().event().summary())));
+            explanation
+                    .chain()
+                    .forEach(told -> lines.add("  %s  %5d  %-20s %s"
+                            .formatted(
+                                    time(told),
+                                    told.decision().sequence(),
+                                    told.decision().cause().rule(),
+                                    told.decision().event().summary())));
         }
         return lines;
     }

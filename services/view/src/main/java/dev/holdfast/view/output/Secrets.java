@@ -66,7 +66,8 @@ public final class Secrets {
             }
         }
         state.guests().values().forEach(guest -> specs.add(guest.spec()));
-        if (bySpec.keySet().containsAll(specs) && nodes.containsAll(state.nodes().keySet())) {
+        if (bySpec.keySet().containsAll(specs)
+                && nodes.containsAll(state.nodes().keySet())) {
             return this;
         }
         SequencedMap<GuestSpec, List<String>> all = new LinkedHashMap<>(bySpec);
@@ -96,7 +97,9 @@ public final class Secrets {
             values.add(password);
             return Passwords.MASK;
         });
-        spec.environment().values().stream().filter(value -> value.length() >= SHORTEST_VALUE).forEach(values::add);
+        spec.environment().values().stream()
+                .filter(value -> value.length() >= SHORTEST_VALUE)
+                .forEach(values::add);
         if (spec.probe() instanceof ProbeSpec.Sql sql) {
             values.add(sql.url());
         }

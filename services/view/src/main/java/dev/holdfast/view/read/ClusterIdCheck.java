@@ -29,7 +29,8 @@ final class ClusterIdCheck implements ClusterResourceListener, Serializer<byte[]
     }
 
     static Failure foreign(ClusterConfig cluster, String found) {
-        return Failure.noAnswer("the brokers at " + cluster.voters().stream().map(cluster::addressOf).toList()
+        return Failure.noAnswer("the brokers at "
+                + cluster.voters().stream().map(cluster::addressOf).toList()
                 + " belong to another cluster. Their cluster id is " + found + ", but the id of '" + cluster.name()
                 + "' is " + cluster.clusterId() + ". No request was sent. Check the addresses in cluster.yaml");
     }

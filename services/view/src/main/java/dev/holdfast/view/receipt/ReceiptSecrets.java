@@ -14,7 +14,8 @@ public final class ReceiptSecrets {
     /** Of every guest from the checkpoint before the outage to its end. */
     public static Secrets of(History history, Receipt receipt) {
         Past past = history.since(receipt.decisions().getFirst().at());
-        Secrets secrets = past.hasNext() ? Secrets.NONE.with(List.of(), past.peek().before()) : Secrets.NONE;
+        Secrets secrets =
+                past.hasNext() ? Secrets.NONE.with(List.of(), past.peek().before()) : Secrets.NONE;
         while (past.hasNext() && past.peek().entry() <= receipt.recovered().entry()) {
             Past.Turn turn = past.next();
             if (!turn.decisions().isEmpty()) {

@@ -31,7 +31,8 @@ public final class Browser implements AutoCloseable {
 
     /** Skips the test, with the reason and the remedy, where there is no Chromium. */
     public static void orSkip() {
-        Assumptions.assumeTrue(Files.isExecutable(PROGRAM),
+        Assumptions.assumeTrue(
+                Files.isExecutable(PROGRAM),
                 "no Chromium here: no " + PROGRAM + "; infra/ci/prepare installs it (apt-get install chromium)");
     }
 
@@ -42,10 +43,19 @@ public final class Browser implements AutoCloseable {
      */
     public static Browser start(Path folder) throws Exception {
         Process process = new ProcessBuilder(
-                        PROGRAM.toString(), "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage",
-                        "--no-first-run", "--disable-extensions", "--user-data-dir=" + folder, "--remote-debugging-port=0",
-                        "--disable-background-networking", "--disable-component-update",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "about:blank")
+                        PROGRAM.toString(),
+                        "--headless",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--no-first-run",
+                        "--disable-extensions",
+                        "--user-data-dir=" + folder,
+                        "--remote-debugging-port=0",
+                        "--disable-background-networking",
+                        "--disable-component-update",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                        "about:blank")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -60,7 +70,7 @@ public final class Browser implements AutoCloseable {
     /** It says where it listens in a file, once it does. */
     private int port(Path folder) throws Exception {
         Path file = folder.resolve("DevToolsActivePort");
-        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS); System.nanoTime() < end;) {
+        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS); System.nanoTime() < end; ) {
             if (Files.exists(file) && Files.readString(file).contains("\n")) {
                 return Integer.parseInt(Files.readAllLines(file).getFirst());
             }
@@ -78,7 +88,12 @@ public final class Browser implements AutoCloseable {
                 .PUT(HttpRequest.BodyPublishers.noBody())
                 .build();
         String target = http.send(open, BodyHandlers.ofString()).body();
-        return new Tab(http, URI.create(new ObjectMapper().readTree(target).get("webSocketDebuggerUrl").asText()));
+        return new Tab(
+                http,
+                URI.create(new ObjectMapper()
+                        .readTree(target)
+                        .get("webSocketDebuggerUrl")
+                        .asText()));
     }
 
     @Override

@@ -66,8 +66,9 @@ public final class Tab {
 
     /** Shows a file as on A4, with the look it has in print. */
     public void print(Path file) throws Exception {
-        ask("Emulation.setDeviceMetricsOverride", Map.of(
-                "width", 794, "height", 1123, "deviceScaleFactor", 1, "mobile", false));
+        ask(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 794, "height", 1123, "deviceScaleFactor", 1, "mobile", false));
         ask("Emulation.setEmulatedMedia", Map.of("media", "print"));
         show(file);
     }
@@ -89,16 +90,19 @@ public final class Tab {
 
     /** Takes the size of a screen, and the choice between light and dark. */
     public void resize(int width, int height, boolean dark) throws Exception {
-        ask("Emulation.setDeviceMetricsOverride", Map.of(
-                "width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
-        ask("Emulation.setEmulatedMedia", Map.of("features", List.of(
-                Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+        ask(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        ask(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
     /** Presses and releases a key. */
     public void press(Key key) throws Exception {
-        ask("Input.dispatchKeyEvent", Map.of(
-                "type", "keyDown", "key", key.name, "windowsVirtualKeyCode", key.code, "text", key.text));
+        ask(
+                "Input.dispatchKeyEvent",
+                Map.of("type", "keyDown", "key", key.name, "windowsVirtualKeyCode", key.code, "text", key.text));
         ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key.name, "windowsVirtualKeyCode", key.code));
     }
 
@@ -119,8 +123,8 @@ public final class Tab {
 
     /** The value of an expression of the page. */
     public JsonNode evaluate(String expression) throws Exception {
-        JsonNode answer = ask("Runtime.evaluate", Map.of(
-                "expression", expression, "returnByValue", true, "awaitPromise", true));
+        JsonNode answer =
+                ask("Runtime.evaluate", Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
         if (answer.has("exceptionDetails")) {
             throw new IOException(expression + ": " + answer.get("exceptionDetails"));
         }
@@ -149,9 +153,15 @@ public final class Tab {
 
     /** Takes a picture of the upper part of the page. */
     public void photograph(Path png, int height, double scale) throws Exception {
-        JsonNode answer = ask("Page.captureScreenshot", Map.of(
-                "format", "png", "captureBeyondViewport", true,
-                "clip", Map.of("x", 0, "y", 0, "width", 794, "height", height, "scale", scale)));
+        JsonNode answer = ask(
+                "Page.captureScreenshot",
+                Map.of(
+                        "format",
+                        "png",
+                        "captureBeyondViewport",
+                        true,
+                        "clip",
+                        Map.of("x", 0, "y", 0, "width", 794, "height", height, "scale", scale)));
         Files.createDirectories(png.getParent());
         Files.write(png, Base64.getDecoder().decode(answer.get("data").asText()));
     }
@@ -192,13 +202,15 @@ public final class Tab {
         switch (message.path("method").asText()) {
             case "Runtime.exceptionThrown" -> complaints.add(parameters.toString());
             case "Runtime.consoleAPICalled" -> {
-                if (List.of("error", "warning", "assert").contains(parameters.path("type").asText())) {
+                if (List.of("error", "warning", "assert")
+                        .contains(parameters.path("type").asText())) {
                     complaints.add(parameters.toString());
                 }
             }
             case "Log.entryAdded" -> complaints.add(parameters.toString());
-            case "Network.requestWillBeSent" -> requested.add(parameters.path("request").path("url").asText());
-            default -> { }
+            case "Network.requestWillBeSent" ->
+                requested.add(parameters.path("request").path("url").asText());
+            default -> {}
         }
     }
 

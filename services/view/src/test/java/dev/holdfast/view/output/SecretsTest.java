@@ -28,7 +28,8 @@ class SecretsTest {
         List<Decision> many = IntStream.rangeClosed(0, Secrets.MOST_EARLIER)
                 .mapToObj(number -> declared("db", "value-%04d".formatted(number)))
                 .toList();
-        Secrets secrets = Secrets.NONE.with(many, ClusterState.EMPTY)
+        Secrets secrets = Secrets.NONE
+                .with(many, ClusterState.EMPTY)
                 .with(List.of(declared("db", "the-newest")), ClusterState.EMPTY);
 
         assertThat(secrets.masked("value-0000 value-0001 the-newest")).isEqualTo("value-0000 (masked) (masked)");
@@ -36,8 +37,24 @@ class SecretsTest {
 
     private static Decision declared(String name, String value) {
         GuestSpec plain = Guests.named(name);
-        return new Decision(1, null, new GuestEvent.GuestDeclared(name, new GuestSpec(
-                name, plain.command(), Map.of("ANYTHING", value), plain.volume(), null, plain.port(), plain.probe(),
-                plain.restart(), plain.replication(), null, plain.requestedState(), plain.nodes(), plain.stopGrace())));
+        return new Decision(
+                1,
+                null,
+                new GuestEvent.GuestDeclared(
+                        name,
+                        new GuestSpec(
+                                name,
+                                plain.command(),
+                                Map.of("ANYTHING", value),
+                                plain.volume(),
+                                null,
+                                plain.port(),
+                                plain.probe(),
+                                plain.restart(),
+                                plain.replication(),
+                                null,
+                                plain.requestedState(),
+                                plain.nodes(),
+                                plain.stopGrace())));
     }
 }

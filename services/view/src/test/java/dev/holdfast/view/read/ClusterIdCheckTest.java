@@ -21,7 +21,12 @@ class ClusterIdCheckTest {
     private final List<Failure> reported = new ArrayList<>();
     private final ClusterIdCheck check = new ClusterIdCheck(
             new ClusterConfig(
-                    "clinic", OWN, new Net("127.77"), List.of("a", "b", "c"), "fast", Optional.empty(),
+                    "clinic",
+                    OWN,
+                    new Net("127.77"),
+                    List.of("a", "b", "c"),
+                    "fast",
+                    Optional.empty(),
                     Optional.empty()),
             reported::add);
 

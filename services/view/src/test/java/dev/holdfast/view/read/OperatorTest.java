@@ -20,7 +20,8 @@ class OperatorTest {
 
     private static final Codecs OLDER = older();
     private static final Seen SEEN = new Seen(
-            "cluster-1", new Seen.Node(new Incarnation(3, 1), Duration.ofNanos(1_234_567_891)),
+            "cluster-1",
+            new Seen.Node(new Incarnation(3, 1), Duration.ofNanos(1_234_567_891)),
             new Seen.Guest(4, "a", "4-2-abc", Duration.ofNanos(987_654_321)));
 
     private static Codecs older() {
@@ -49,7 +50,9 @@ class OperatorTest {
     @Test
     void olderSchemasTakeNoFencingNoLossAndNoNewCommand() {
         for (OperatorCommand.Request request : List.of(
-                new OperatorCommand.ConfirmOff("a"), new OperatorCommand.AcceptLoss("db"), new OperatorCommand.TestAlert(null))) {
+                new OperatorCommand.ConfirmOff("a"),
+                new OperatorCommand.AcceptLoss("db"),
+                new OperatorCommand.TestAlert(null))) {
             assertThatThrownBy(() -> Operator.asCarried(command(request, SEEN), OLDER))
                     .isInstanceOf(Failure.class)
                     .hasMessageContaining("holdfast schemas register");
