@@ -1,9 +1,12 @@
 package dev.holdfast.quorum.topology;
 
+import dev.holdfast.core.alert.Trouble;
+import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.DeadLetter;
 import dev.holdfast.encoding.StateKey;
 import dev.holdfast.encoding.journal.StateEntities;
@@ -45,10 +48,12 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
 
     /**
      * The present view is renewed by decisions and by reports, as of a replica; beats alone do not change it, or it
-     * would be a second heartbeat log. The exception is a beat with news of its node's interfaces.
+     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, and one at which an
+     * open trouble goes or comes back.
      */
     private static List<Outgoing> view(Step step) {
-        if (step.turn().decisions().isEmpty() && step.reading().input().heartbeatLog() && !changesInterfaces(step)) {
+        if (step.turn().decisions().isEmpty() && step.reading().input().heartbeatLog()
+                && !changesInterfaces(step) && gone(step.before()).equals(gone(step.turn().state()))) {
             return List.of();
         }
         List<Outgoing> changed = new ArrayList<>();
@@ -65,6 +70,13 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
     private static boolean changesInterfaces(Step step) {
         return step.reading().input().body() instanceof Heartbeat beat
                 && !step.before().node(beat.node()).interfaces().equals(step.turn().state().node(beat.node()).interfaces());
+    }
+
+    private static List<TroubleId> gone(ClusterState state) {
+        return state.attention().troubles().stream()
+                .filter(trouble -> trouble.isOpen() && trouble.wellSince() != null)
+                .map(Trouble::id)
+                .toList();
     }
 
     private static List<Outgoing> orders(Step step, Class<? extends GuestEvent.GuestOrder> kind) {

@@ -42,6 +42,24 @@ class AlertsOnTheLogTest {
     }
 
     @Test
+    void thatATroubleIsGoneIsPublishedOnce() {
+        try (PlayedCluster cluster = PlayedCluster.started()) {
+            ask(cluster, new OperatorCommand.EnableAlerts(null), null);
+            cluster.poolIs("c", 99);
+            cluster.beatFor(Duration.ofSeconds(4));
+            cluster.poolIs("c", 10);
+            cluster.beatFor(Duration.ofSeconds(3));
+            int published = cluster.written(TopicCatalogue.CLUSTER_STATE).size();
+            cluster.beatFor(Duration.ofSeconds(3));
+
+            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, ClusterView.class).getLast().attention().troubles())
+                    .singleElement()
+                    .matches(trouble -> trouble.isOpen() && trouble.wellSince() != null);
+            assertThat(cluster.written(TopicCatalogue.CLUSTER_STATE)).hasSize(published);
+        }
+    }
+
+    @Test
     void whoeverIsRefusedFindsTheNodesAsTheDecisionMakerKnowsThem() {
         try (PlayedCluster cluster = PlayedCluster.started()) {
             ask(cluster, new OperatorCommand.ConfirmOff("a"), new Seen("cluster-1", null, null));
