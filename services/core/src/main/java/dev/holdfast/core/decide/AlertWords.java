@@ -151,7 +151,7 @@ final class AlertWords {
                 .sorted(Comparator.comparing(GuestFindings::answers))
                 .toList();
         troubles.forEach(trouble -> lines.add(node(state, state.node(trouble.id().name())) + "."));
-        guests.forEach(guest -> lines.add(StoredText.of(guest(state, guest)) + "."));
+        guests.forEach(guest -> lines.add(StoredText.masked(guest(state, guest)) + "."));
         long answering = guests.stream().filter(GuestFindings::answers).count();
         return answering + " of " + guests.size() + (guests.size() == 1 ? " guest answers" : " guests answer") + " again";
     }

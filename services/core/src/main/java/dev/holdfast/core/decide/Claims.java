@@ -43,7 +43,7 @@ final class Claims {
             return Answer.no(MOST + " subjects are claimed, which is the limit; claim their node or the cluster instead");
         }
         turn.decide(Rule.OPERATOR, new AttentionEvent.TroubleClaimed(
-                new Claim(subject, who, StoredText.of(command.why()), command.at(), state.clock().now(), null)));
+                new Claim(subject, who, StoredText.masked(command.why()), command.at(), state.clock().now(), null)));
         return Answer.yes(Claim.personOf(who) + " works on " + subject
                 + (held == null || isOf(held, who) ? "" : " instead of " + Claim.personOf(held.who())));
     }

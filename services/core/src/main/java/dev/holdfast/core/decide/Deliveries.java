@@ -66,7 +66,7 @@ final class Deliveries {
         boolean isAwaited = report.attempt() == delivery.attempt()
                 && report.node().equals(delivery.node())
                 && report.incarnation().equals(delivery.incarnation());
-        String detail = StoredText.of(report.detail());
+        String detail = StoredText.masked(report.detail());
         if (report.sent() && (isAwaited || report.attempt() < delivery.attempt() || report.node().equals(delivery.node()))) {
             AlertMessage message = delivery.message();
             turn.decide(Rule.OWN_REPORT, new AttentionEvent.AlertAnswered(new AlertResult(

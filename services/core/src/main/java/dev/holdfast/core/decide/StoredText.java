@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.PlainText;
 
 /** Free text as it goes into the state: one line of limited length. */
@@ -8,6 +9,11 @@ final class StoredText {
     private static final int LONGEST = 240;
 
     private StoredText() {}
+
+    /** For text that may hold a password: what is left of one after the cut would not be recognized. */
+    static String masked(String text) {
+        return of(Passwords.masked(PlainText.line(text)));
+    }
 
     /** Cut between characters: half a surrogate pair would not come back from the journal as it was. */
     static String of(String text) {

@@ -38,6 +38,8 @@ final class Symptoms {
     private static final Duration USUAL = Duration.ofSeconds(60);
     /** A restart of the machine is over by then. */
     private static final Duration LONG = Duration.ofMinutes(5);
+    /** For so long the late copies of a node that is back are part of its trouble. */
+    private static final Duration CATCH_UP = Duration.ofMinutes(5);
 
     /**
      * One thing that is wrong.
@@ -170,18 +172,25 @@ final class Symptoms {
         copies.getOrDefault(guest.name(), Map.of()).forEach((name, behind) -> {
             NodeState node = state.node(name);
             if (node.isLive() && !node.maintenance() && GuestFindings.isLate(guest, name, behind)) {
-                add(causeOfLateCopy(name), AlertWords.lateCopy(guest, name), USUAL);
+                add(causeOfLateCopy(guest, name), AlertWords.lateCopy(guest, name), USUAL);
             }
         });
     }
 
-    /** A node that is back catches up, and a pool that has failed takes nothing. */
-    private TroubleId causeOfLateCopy(String node) {
+    /** A node that is back catches up for a while, unless copying fails. A pool that has failed takes nothing. */
+    private TroubleId causeOfLateCopy(GuestState guest, String node) {
         TroubleId lost = new TroubleId(Kind.NODE, node);
-        if (state.attention().trouble(lost).filter(Trouble::isOpen).isPresent()) {
+        if (state.attention().trouble(lost).filter(Trouble::isOpen).isPresent()
+                && isJustBack(state.node(node))
+                && !GuestFindings.keepsFailing(guest, node)) {
             return lost;
         }
         return new TroubleId(state.node(node).poolTrouble() == null ? Kind.COPIES : Kind.POOL, node);
+    }
+
+    /** Each incarnation numbers its heartbeats anew. */
+    private boolean isJustBack(NodeState node) {
+        return node.lastSeq() >= 0 && node.lastSeq() < CATCH_UP.dividedBy(state.settings().timing().beat());
     }
 
     private TroubleId own(Kind kind, GuestState guest) {
@@ -198,7 +207,7 @@ final class Symptoms {
 
     private void add(TroubleId cause, String says, Duration grace) {
         unwell.add(cause.subject());
-        Symptom symptom = new Symptom(StoredText.of(says), grace);
+        Symptom symptom = new Symptom(StoredText.masked(says), grace);
         List<Symptom> known = byCause.computeIfAbsent(cause, _ -> new ArrayList<>());
         if (!known.contains(symptom)) {
             known.add(symptom);

@@ -5,7 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds passwords by the names that they stand under: {@code PGPASSWORD}, {@code --password=x}, {@code //user:x@host}. */
+/**
+ * Finds passwords by the names that they stand under: {@code PGPASSWORD}, {@code --password=x}, {@code //user:x@host}.
+ *
+ * <p>Alerts and claims store free text as it is masked here, and a replay compares it: masking other text needs another
+ * version of the journal's entries.
+ */
 public final class Passwords {
 
     /** What is shown in the place of one. */

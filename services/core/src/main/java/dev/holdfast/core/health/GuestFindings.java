@@ -17,10 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What is not well with a guest and its copies. */
+/**
+ * What is not well with a guest and its copies.
+ *
+ * <p>Alerts are decided by these conditions and limits, and a replay compares them: see {@link ClusterHealth}.
+ */
 public final class GuestFindings {
 
-    /** Intervals that a copy may be old before it is said, and before it is a failure if no other is younger. */
+    /**
+     * Intervals that a copy may be old before it is said, and before it is a failure if no other is younger. Other
+     * limits here break the replay of journals with alerts.
+     */
     private static final int LATE = 2;
 
     private static final int TOO_LATE = 10;
@@ -209,9 +216,13 @@ public final class GuestFindings {
 
     /** Whether its copy on that node, which is so far behind, is late or fails again and again. */
     public static boolean isLate(GuestState guest, String node, Duration behind) {
+        return keepsFailing(guest, node) || behind.compareTo(after(guest.spec().replication().interval(), LATE)) > 0;
+    }
+
+    /** Whether copying it to that node fails again and again. */
+    public static boolean keepsFailing(GuestState guest, String node) {
         Replication.Target target = guest.replication().targets().get(node);
-        return target != null && target.failures() > LATE
-                || behind.compareTo(after(guest.spec().replication().interval(), LATE)) > 0;
+        return target != null && target.failures() > LATE;
     }
 
     /** Whether its snapshots fail, so that no node gets a new copy. */

@@ -8,6 +8,8 @@ import java.time.Duration;
 /**
  * A guest that is started for the first time since it was wanted, or moves from a live node: it does not answer for a while, and
  * nothing has failed.
+ *
+ * <p>Alerts are decided by these conditions, and a replay compares them: see {@link ClusterHealth}.
  */
 final class PlannedChange {
 

@@ -77,7 +77,8 @@ public record PoolHealth(
     }
 
     /**
-     * The pool in a few words for a person: {@code pool tank is full: 96 % used}.
+     * The pool in a few words for a person: {@code pool tank is full: 96 % used}. Decisions and alerts store these
+     * words, and a replay compares them: never reword them.
      *
      * @param standing what it means for guests
      */

@@ -5,6 +5,7 @@ import dev.holdfast.core.alert.AlertMessage;
 import dev.holdfast.core.event.AttentionEvent.AlertOrdered;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.OperatorCommand.EnableAlerts;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
@@ -50,6 +51,13 @@ final class AlertedCluster {
                     .filter(node -> !node.equals(running.runner().node()))
                     .toArray(String[]::new));
         }
+    }
+
+    /** The guest db, which runs on a and has a copy on c, cannot be copied to that node. */
+    void copyFails(String target, int failures) {
+        cluster.report(new ReplicaReport.ReplicationFailed(
+                "db", "a", cluster.machine("a").incarnation, target, "no route", failures,
+                cluster.db().replicas().get("c"), Duration.ZERO));
     }
 
     private void send(AlertDelivery delivery) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What needs a person, and which messages say so. The texts are stored: a change here breaks the replay of journals. */
 class TroublesTest {
@@ -71,6 +72,32 @@ class TroublesTest {
         assertThat(world.subjects()).hasSize(3).endsWith("Over: trouble with node a");
         assertThat(world.messages()).extracting(AlertMessage::id).doesNotHaveDuplicates();
         assertThat(cluster.state().attention().troubles()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 290, 150", "3, 0, 130"})
+    void copiesThatStayAwayFromANodeThatIsBackAreATroubleOfTheirOwn(int failures, int quiet, int toldAfter) {
+        cluster.crash("b");
+        world.passes(200);
+        world.unreached.add("b");
+        cluster.reboot("b");
+        world.copyFails("b", failures);
+        world.passes(quiet);
+        assertThat(world.subjects()).containsExactly("Node b is fenced");
+        world.passes(toldAfter);
+
+        assertThat(world.subjects())
+                .containsExactly("Node b is fenced", "Trouble with the copies on node b", "Over: trouble with node b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db://app:hunter2%s@host", "password='hunter2%s'"})
+    void aPasswordIsMaskedBeforeALongReasonIsCut(String reason) {
+        cluster.machine("c").pool =
+                new PoolHealth("tank", PoolState.FAULTED, 100, 12, 0, null, reason.formatted("x".repeat(250)));
+        world.passes(5);
+
+        assertThat(world.messages().getFirst().body()).contains("(masked)").doesNotContain("hunter2");
     }
 
     @Test
