@@ -66,7 +66,8 @@ final class AttentionCommands {
             return Answer.yes("alerts are not silenced");
         }
         turn.decide(Rule.OPERATOR, new AttentionEvent.AlertsSilenced(new AlertSilence(
-                who, StoredText.masked(command.why()), command.at(), duration, turn.state().clock().now().plus(duration))));
+                who, StoredText.masked(command.why()), command.at(), duration,
+                turn.state().clock().now().plus(duration))));
         return Answer.yes("alerts are silenced for " + DurationText.of(duration) + "; what is still wrong then is sent");
     }
 

@@ -22,8 +22,8 @@ import java.util.List;
  * </pre>
  *
  * <p>Alerts are decided by which findings there are, and a replay compares them. A finding that is added, dropped
- * or given another limit needs another version of the journal's entries. Its own sentence and advice may be reworded, but
- * not what it quotes from the state, such as a reason or the words for a pool: alerts store those too.
+ * or given another limit needs another version of the journal's entries. Its own sentence and advice may be reworded,
+ * but not what it quotes from the state, such as a reason or the words for a pool: alerts store those too.
  *
  * @param isCurrent whether what was read may be called live
  * @param findings what is not well, the worst first

@@ -48,8 +48,8 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
 
     /**
      * The present view is renewed by decisions and by reports, as of a replica; beats alone do not change it, or it
-     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, and one at which an
-     * open trouble goes or comes back.
+     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, and one at
+     * which an open trouble goes or comes back.
      */
     private static List<Outgoing> view(Step step) {
         if (step.turn().decisions().isEmpty() && step.reading().input().heartbeatLog()
