@@ -384,7 +384,7 @@ class SecurityIT {
     }
 
     @Test
-    @Order(11)
+    @Order(10)
     void theConsoleShowsNothingWithoutALoginAndActsUnderTheProvenName() throws Exception {
         Browser.orSkip();
         String password = Files.readString(secrets.passwordOf(PERSON)).strip();
