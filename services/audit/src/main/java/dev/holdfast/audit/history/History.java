@@ -114,12 +114,17 @@ public final class History {
 
     private Optional<Instant> timeOf(Predicate<Decision> wanted, BinaryOperator<Decision> choice) {
         return answer(
-                indexed -> indexed.index().kept().stream().filter(wanted).reduce(choice)
-                        .map(decision -> indexed.journal().locate(decision).input().recordedAt()),
+                indexed -> indexed.index().kept().stream()
+                        .filter(wanted)
+                        .reduce(choice)
+                        .map(decision ->
+                                indexed.journal().locate(decision).input().recordedAt()),
                 past -> {
                     Map<Decision, Instant> times = new LinkedHashMap<>();
-                    past.forEachRemaining(turn -> turn.decisions().stream().map(JournalDecision::decision)
-                            .filter(wanted).forEach(decision -> times.put(decision, turn.recordedAt())));
+                    past.forEachRemaining(turn -> turn.decisions().stream()
+                            .map(JournalDecision::decision)
+                            .filter(wanted)
+                            .forEach(decision -> times.put(decision, turn.recordedAt())));
                     return times.keySet().stream().reduce(choice).map(times::get);
                 });
     }

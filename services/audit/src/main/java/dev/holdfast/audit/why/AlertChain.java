@@ -19,15 +19,19 @@ final class AlertChain {
         if (id == null) {
             return List.of(decision);
         }
-        List<Decision> attempts = all.stream().filter(each -> id.equals(messageOf(each.event()))).toList();
+        List<Decision> attempts =
+                all.stream().filter(each -> id.equals(messageOf(each.event()))).toList();
         List<Decision> chain = new ArrayList<>();
         Decision first = attempts.getFirst();
         if (first.event() instanceof AlertOrdered order) {
-            order.message().troubles().forEach(trouble -> all.stream()
-                    .filter(each -> each.sequence() < first.sequence())
-                    .filter(each -> each.event() instanceof TroubleOpened opened && opened.trouble().equals(trouble))
-                    .reduce((_, later) -> later)
-                    .ifPresent(chain::add));
+            order.message()
+                    .troubles()
+                    .forEach(trouble -> all.stream()
+                            .filter(each -> each.sequence() < first.sequence())
+                            .filter(each -> each.event() instanceof TroubleOpened opened
+                                    && opened.trouble().equals(trouble))
+                            .reduce((_, later) -> later)
+                            .ifPresent(chain::add));
         }
         chain.addAll(attempts);
         return chain;

@@ -98,7 +98,9 @@ class HistoryTest {
     void theNewestReceiptsAndTheTimesOfDecisionsAreTheSame() {
         History indexed = log.indexedBy(decisions);
         History folded = History.of(log::whole);
-        List<Receipt> ofDb = Receipts.of(log.whole()).stream().filter(receipt -> receipt.guest().equals("db")).toList();
+        List<Receipt> ofDb = Receipts.of(log.whole()).stream()
+                .filter(receipt -> receipt.guest().equals("db"))
+                .toList();
         Predicate<Decision> aboutDb = decision -> decision.event().entity().equals("db");
 
         assertThat(indexed.receipts(aboutDb, 2))
@@ -106,7 +108,8 @@ class HistoryTest {
                 .isEqualTo(folded.receipts(aboutDb, 2));
         assertThat(indexed.timeOfFirst(aboutDb)).isEqualTo(folded.timeOfFirst(aboutDb));
         assertThat(indexed.timeOfLast(aboutDb)).isEqualTo(folded.timeOfLast(aboutDb));
-        assertThat(indexed.timeOfFirst(aboutDb).orElseThrow()).isBefore(indexed.timeOfLast(aboutDb).orElseThrow());
+        assertThat(indexed.timeOfFirst(aboutDb).orElseThrow())
+                .isBefore(indexed.timeOfLast(aboutDb).orElseThrow());
     }
 
     @Test

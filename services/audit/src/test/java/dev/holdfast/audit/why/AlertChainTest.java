@@ -28,12 +28,17 @@ class AlertChainTest {
                 new Decision(6, null, new AlertAnswered(new AlertResult("new", null, "", "b", false, "", null, null))),
                 new Decision(7, null, order("new", 2)));
 
-        assertThat(AlertChain.around(all.get(5), all)).extracting(Decision::sequence).containsExactly(3L, 5L, 6L, 7L);
+        assertThat(AlertChain.around(all.get(5), all))
+                .extracting(Decision::sequence)
+                .containsExactly(3L, 5L, 6L, 7L);
         assertThat(AlertChain.around(all.get(3), all)).containsExactly(all.get(3));
     }
 
     private static AlertOrdered order(String id, int attempt) {
         return new AlertOrdered(
-                new AlertMessage(id, AlertMessage.Kind.TROUBLE, "", "", List.of(A), null), "b", new Incarnation(1, 1), attempt);
+                new AlertMessage(id, AlertMessage.Kind.TROUBLE, "", "", List.of(A), null),
+                "b",
+                new Incarnation(1, 1),
+                attempt);
     }
 }

@@ -25,7 +25,8 @@ record AlertsText(Attention alerts, Instant asOf) {
         AlertSilence silence = alerts.silence();
         lines.add(
                 alerts.alertsOn()
-                        ? "Alerts are on. A trouble is over when it has been gone for " + DurationText.of(alerts.settle()) + "."
+                        ? "Alerts are on. A trouble is over when it has been gone for "
+                                + DurationText.of(alerts.settle()) + "."
                         : "Alerts are off. Turn them on with: ./holdfast alerts set FILE");
         if (silence != null) {
             lines.add("Silenced until about " + seconds(silence.endsAbout()) + " by " + plain(silence.who()) + ": "

@@ -51,7 +51,9 @@ final class AlertsTry extends AlertsVerb {
                 Result result = test(access, events, node);
                 screen().result(
                                 node + ": " + (result.sent() ? "ok: " : "FAILED: ") + result.detail(),
-                                Fields.of("node", node).and("sent", result.sent()).and("detail", result.detail()));
+                                Fields.of("node", node)
+                                        .and("sent", result.sent())
+                                        .and("detail", result.detail()));
                 allSent &= result.sent();
             }
         }

@@ -41,8 +41,9 @@ record Installation(List<String> here, List<String> elsewhere) {
         try {
             target.check(text);
         } catch (UnusableReceivers mistake) {
-            throw Failure.badInput("on node " + node + ", " + mistake.getMessage() + ". A path that does not begin with / is"
-                    + " inside " + target.node().root());
+            throw Failure.badInput(
+                    "on node " + node + ", " + mistake.getMessage() + ". A path that does not begin with / is"
+                            + " inside " + target.node().root());
         }
     }
 
@@ -50,8 +51,8 @@ record Installation(List<String> here, List<String> elsewhere) {
         try {
             target.install(text);
         } catch (IOException unwritable) {
-            throw Failure.failed(
-                    "cannot write " + target.path() + ": " + Reason.of(unwritable) + ". Repeat the command as the node's user");
+            throw Failure.failed("cannot write " + target.path() + ": " + Reason.of(unwritable)
+                    + ". Repeat the command as the node's user");
         }
     }
 

@@ -67,10 +67,8 @@ final class Answers {
                                 intent.question(id)));
             case null ->
                 fromTheLog()
-                        .orElseGet(
-                                () -> open(
-                                        "The console does not see this command on the log. "
- + "It may have been restarted while it sent the command."));
+                        .orElseGet(() -> open("The console does not see this command on the log. "
+                                + "It may have been restarted while it sent the command."));
         };
     }
 

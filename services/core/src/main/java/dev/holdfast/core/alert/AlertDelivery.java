@@ -15,7 +15,12 @@ import java.util.List;
  * @param due when the report is overdue, or the next attempt is due, by the {@code AlertClock}
  */
 public record AlertDelivery(
-        AlertMessage message, String node, Incarnation incarnation, int attempt, int rounds, List<String> tried,
+        AlertMessage message,
+        String node,
+        Incarnation incarnation,
+        int attempt,
+        int rounds,
+        List<String> tried,
         Duration due) {
 
     /** Log time that a node has for its report. */

@@ -13,7 +13,13 @@ import java.time.Instant;
  * @param retryIn log time until the next attempt; null if the message is sent or given up
  */
 public record AlertResult(
-        String messageId, String commandId, String subject, String node, boolean sent, String detail, Instant at,
+        String messageId,
+        String commandId,
+        String subject,
+        String node,
+        boolean sent,
+        String detail,
+        Instant at,
         Duration retryIn) {
 
     /** Stands in the detail of each channel that did not reach all of its receivers. */

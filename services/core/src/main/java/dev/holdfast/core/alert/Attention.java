@@ -15,7 +15,11 @@ import java.util.Optional;
  * @param lastResult of the last attempt to send; null if there was none
  */
 public record Attention(
-        Duration settle, AlertSilence silence, List<Claim> claims, List<Trouble> troubles, List<AlertDelivery> outbox,
+        Duration settle,
+        AlertSilence silence,
+        List<Claim> claims,
+        List<Trouble> troubles,
+        List<AlertDelivery> outbox,
         AlertResult lastResult) {
 
     public static final Duration DEFAULT_SETTLE = Duration.ofMinutes(10);
@@ -46,7 +50,9 @@ public record Attention(
     }
 
     public Optional<AlertDelivery> delivery(String messageId) {
-        return outbox.stream().filter(delivery -> delivery.message().id().equals(messageId)).findFirst();
+        return outbox.stream()
+                .filter(delivery -> delivery.message().id().equals(messageId))
+                .findFirst();
     }
 
     public Attention withSettle(Duration next) {

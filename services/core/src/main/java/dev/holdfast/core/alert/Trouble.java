@@ -18,7 +18,12 @@ import java.util.List;
  * @param lostAt when they were lost; null if there are none
  */
 public record Trouble(
-        TroubleId id, Stage stage, Duration since, Duration wellSince, String says, List<String> lostGuests,
+        TroubleId id,
+        Stage stage,
+        Duration since,
+        Duration wellSince,
+        String says,
+        List<String> lostGuests,
         Duration lostAt) {
 
     /** How far it has come. */
@@ -44,7 +49,8 @@ public record Trouble(
 
     /** People who were not told that it is over need not be told that it is back. */
     public Trouble opened(String what) {
-        return new Trouble(id, stage == Stage.OVER ? Stage.TOLD : Stage.OPEN, since, wellSince, what, lostGuests, lostAt);
+        return new Trouble(
+                id, stage == Stage.OVER ? Stage.TOLD : Stage.OPEN, since, wellSince, what, lostGuests, lostAt);
     }
 
     public Trouble with(Stage next) {

@@ -28,28 +28,43 @@ final class AlertNews {
             return;
         }
         Duration now = turn.state().clock().now();
-        tell(turn, symptoms, AlertMessage.Kind.TROUBLE, trouble -> trouble.stage() == Trouble.Stage.OPEN
-                && (trouble.wellSince() == null
-                        || trouble.lostAt() != null && !Troubles.hasPassed(FAILOVER_TOLD_WITHIN, trouble.lostAt(), now)));
-        tell(turn, symptoms, AlertMessage.Kind.FAILOVER, trouble -> trouble.stage() == Trouble.Stage.TOLD
-                && hasFailedOver(turn.state(), trouble)
-                && isUpToDate(turn.state(), trouble));
-        tell(turn, symptoms, AlertMessage.Kind.OVER,
+        tell(
+                turn,
+                symptoms,
+                AlertMessage.Kind.TROUBLE,
+                trouble -> trouble.stage() == Trouble.Stage.OPEN
+                        && (trouble.wellSince() == null
+                                || trouble.lostAt() != null
+                                        && !Troubles.hasPassed(FAILOVER_TOLD_WITHIN, trouble.lostAt(), now)));
+        tell(
+                turn,
+                symptoms,
+                AlertMessage.Kind.FAILOVER,
+                trouble -> trouble.stage() == Trouble.Stage.TOLD
+                        && hasFailedOver(turn.state(), trouble)
+                        && isUpToDate(turn.state(), trouble));
+        tell(
+                turn,
+                symptoms,
+                AlertMessage.Kind.OVER,
                 trouble -> trouble.stage() == Trouble.Stage.OVER && isUpToDate(turn.state(), trouble));
     }
 
     private static void tell(Turn turn, Symptoms symptoms, AlertMessage.Kind kind, Predicate<Trouble> hasNews) {
         ClusterState state = turn.state();
-        List<Trouble> troubles = state.attention().troubles().stream().filter(hasNews).toList();
+        List<Trouble> troubles =
+                state.attention().troubles().stream().filter(hasNews).toList();
         if (!troubles.isEmpty() && Deliveries.unsent(state, false) < Deliveries.MOST_MESSAGES) {
-            Deliveries.sender(state, List.of()).ifPresent(
-                    node -> Deliveries.order(turn, AlertWords.message(state, kind, troubles, symptoms), node, 1));
+            Deliveries.sender(state, List.of())
+                    .ifPresent(node ->
+                            Deliveries.order(turn, AlertWords.message(state, kind, troubles, symptoms), node, 1));
         }
     }
 
     /** A later message must not overtake one that is still being tried. */
     private static boolean isUpToDate(ClusterState state, Trouble trouble) {
-        return state.attention().outbox().stream().noneMatch(each -> each.message().troubles().contains(trouble.id()));
+        return state.attention().outbox().stream()
+                .noneMatch(each -> each.message().troubles().contains(trouble.id()));
     }
 
     private static boolean hasFailedOver(ClusterState state, Trouble trouble) {
@@ -58,10 +73,11 @@ final class AlertNews {
             return false;
         }
         boolean waitsCount = Troubles.hasPassed(WAITS_FOR_GOOD, trouble.lostAt(), now);
-        return Troubles.hasPassed(FAILOVER_TOLD_WITHIN, trouble.lostAt(), now) || trouble.lostGuests().stream()
-                .map(state.guests()::get)
-                .filter(Objects::nonNull)
-                .filter(GuestState::isWanted)
-                .allMatch(guest -> GuestFindings.answers(guest) || waitsCount && GuestFindings.isStuck(guest));
+        return Troubles.hasPassed(FAILOVER_TOLD_WITHIN, trouble.lostAt(), now)
+                || trouble.lostGuests().stream()
+                        .map(state.guests()::get)
+                        .filter(Objects::nonNull)
+                        .filter(GuestState::isWanted)
+                        .allMatch(guest -> GuestFindings.answers(guest) || waitsCount && GuestFindings.isStuck(guest));
     }
 }

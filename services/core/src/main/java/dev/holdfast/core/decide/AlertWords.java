@@ -63,7 +63,8 @@ final class AlertWords {
     }
 
     static String pool(NodeState node, boolean fails) {
-        return (fails ? "Node " : WARNING + "node ") + node.name() + ": its " + node.poolVerdict().says();
+        return (fails ? "Node " : WARNING + "node ") + node.name() + ": its "
+                + node.poolVerdict().says();
     }
 
     static String guest(ClusterState state, GuestState guest) {
@@ -75,7 +76,10 @@ final class AlertWords {
                 if (!guest.isWanted()) {
                     yield name + " is not wanted running";
                 }
-                yield name + (GuestFindings.isStuck(guest) ? " waits: " + guest.waiting().reason() : " does not run yet");
+                yield name
+                        + (GuestFindings.isStuck(guest)
+                                ? " waits: " + guest.waiting().reason()
+                                : " does not run yet");
             }
         };
     }
@@ -89,13 +93,16 @@ final class AlertWords {
             return " runs on " + node.name() + " and does not answer";
         }
         return " runs on " + node.name()
-                + (GuestLinks.refusal(guest.spec(), node) == null ? " and answers" : " and is cut off from its clients");
+                + (GuestLinks.refusal(guest.spec(), node) == null
+                        ? " and answers"
+                        : " and is cut off from its clients");
     }
 
     static String replication(GuestState guest) {
-        return "Guest " + guest.name() + " is not copied: " + (guest.replication().isPaused()
-                ? Claim.personOf(guest.replication().hold().who()) + " paused its replication"
-                : "its snapshots fail");
+        return "Guest " + guest.name() + " is not copied: "
+                + (guest.replication().isPaused()
+                        ? Claim.personOf(guest.replication().hold().who()) + " paused its replication"
+                        : "its snapshots fail");
     }
 
     static String lateCopy(GuestState guest, String node) {
@@ -115,14 +122,17 @@ final class AlertWords {
     }
 
     static AlertMessage message(ClusterState state, AlertMessage.Kind kind, List<Trouble> about, Symptoms symptoms) {
-        List<Trouble> troubles = about.stream().sorted(Comparator.comparing(trouble -> trouble.id().kind())).toList();
+        List<Trouble> troubles = about.stream()
+                .sorted(Comparator.comparing(trouble -> trouble.id().kind()))
+                .toList();
         List<TroubleId> ids = troubles.stream().map(Trouble::id).toList();
         List<String> lines = new ArrayList<>();
         String subject;
         if (kind == AlertMessage.Kind.TROUBLE) {
             subject = troubleSubject(state, ids);
             troubles.forEach(trouble -> lines.add(headline(state, trouble, symptoms.of(trouble.id())) + "."));
-            ids.forEach(id -> state.attention().claim(id.subject())
+            ids.forEach(id -> state.attention()
+                    .claim(id.subject())
                     .ifPresent(claim -> lines.add(Claim.personOf(claim.who()) + " works on " + claim.subject() + ".")));
             ids.forEach(id -> symptoms.of(id).forEach(symptom -> lines.add(symptom.says() + ".")));
         } else if (kind == AlertMessage.Kind.FAILOVER) {
@@ -150,22 +160,29 @@ final class AlertWords {
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing(GuestFindings::answers))
                 .toList();
-        troubles.forEach(trouble -> lines.add(node(state, state.node(trouble.id().name())) + "."));
+        troubles.forEach(
+                trouble -> lines.add(node(state, state.node(trouble.id().name())) + "."));
         guests.forEach(guest -> lines.add(StoredText.masked(guest(state, guest)) + "."));
         long answering = guests.stream().filter(GuestFindings::answers).count();
-        return answering + " of " + guests.size() + (guests.size() == 1 ? " guest answers" : " guests answer") + " again";
+        return answering + " of " + guests.size() + (guests.size() == 1 ? " guest answers" : " guests answer")
+                + " again";
     }
 
     private static String over(ClusterState state, Trouble trouble) {
         TroubleId id = trouble.id();
-        boolean isInMaintenance = id.subject().kind() == Subject.Kind.NODE && state.node(id.name()).maintenance();
-        return (isInMaintenance ? "Node " + id.name() + " is in maintenance now" : "The trouble with " + id + " is over")
+        boolean isInMaintenance = id.subject().kind() == Subject.Kind.NODE
+                && state.node(id.name()).maintenance();
+        return (isInMaintenance
+                        ? "Node " + id.name() + " is in maintenance now"
+                        : "The trouble with " + id + " is over")
                 + ", after " + span(trouble.wellSince().minus(trouble.since())) + ". It was: " + trouble.says() + ".";
     }
 
     private static String names(List<TroubleId> ids) {
-        List<String> named = ids.stream().limit(NAMED_IN_SUBJECT).map(TroubleId::toString).toList();
-        return String.join(", ", named) + (ids.size() > named.size() ? " and " + (ids.size() - named.size()) + " more" : "");
+        List<String> named =
+                ids.stream().limit(NAMED_IN_SUBJECT).map(TroubleId::toString).toList();
+        return String.join(", ", named)
+                + (ids.size() > named.size() ? " and " + (ids.size() - named.size()) + " more" : "");
     }
 
     private static String body(List<String> lines) {

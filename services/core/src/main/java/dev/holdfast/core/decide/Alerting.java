@@ -18,7 +18,10 @@ final class Alerting {
     static void run(Turn turn) {
         if (!turn.state().attention().isIdle()) {
             // The message of an exception may differ between runs, and a replay compares the reason.
-            turn.attempt(() -> steps(turn), Rule.ALERT, e -> new AttentionEvent.AlertsFailed(e.getClass().getName()));
+            turn.attempt(
+                    () -> steps(turn),
+                    Rule.ALERT,
+                    e -> new AttentionEvent.AlertsFailed(e.getClass().getName()));
         }
     }
 
@@ -42,7 +45,8 @@ final class Alerting {
             turn.decide(Rule.ALERT, new AttentionEvent.SilenceEnded("its time is over"));
         }
         Deliveries.followUp(turn);
-        if (!turn.state().attention().alertsOn() && turn.state().attention().claims().isEmpty()) {
+        if (!turn.state().attention().alertsOn()
+                && turn.state().attention().claims().isEmpty()) {
             return;
         }
         Symptoms symptoms = new Symptoms(turn.state());

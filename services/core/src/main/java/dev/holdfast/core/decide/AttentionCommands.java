@@ -57,7 +57,8 @@ final class AttentionCommands {
             return Answer.no("alerts are off, so there is nothing to silence");
         }
         if (duration.isNegative() || duration.compareTo(LONGEST_SILENCE) > 0) {
-            return Answer.no("a silence of " + DurationText.of(duration) + " is not possible; it lasts 7 days (168 h) at most");
+            return Answer.no(
+                    "a silence of " + DurationText.of(duration) + " is not possible; it lasts 7 days (168 h) at most");
         }
         if (duration.isZero()) {
             if (attention.silence() != null) {
@@ -65,10 +66,16 @@ final class AttentionCommands {
             }
             return Answer.yes("alerts are not silenced");
         }
-        turn.decide(Rule.OPERATOR, new AttentionEvent.AlertsSilenced(new AlertSilence(
-                who, StoredText.masked(command.why()), command.at(), duration,
-                turn.state().clock().now().plus(duration))));
-        return Answer.yes("alerts are silenced for " + DurationText.of(duration) + "; what is still wrong then is sent");
+        turn.decide(
+                Rule.OPERATOR,
+                new AttentionEvent.AlertsSilenced(new AlertSilence(
+                        who,
+                        StoredText.masked(command.why()),
+                        command.at(),
+                        duration,
+                        turn.state().clock().now().plus(duration))));
+        return Answer.yes(
+                "alerts are silenced for " + DurationText.of(duration) + "; what is still wrong then is sent");
     }
 
     private static Answer test(Turn turn, OperatorCommand command, String asked) {
@@ -76,7 +83,8 @@ final class AttentionCommands {
         if (asked != null && !state.isNode(asked)) {
             return Answer.no(Commands.noNode(state, asked));
         }
-        String node = asked != null ? asked : Deliveries.sender(state, List.of()).orElse(null);
+        String node =
+                asked != null ? asked : Deliveries.sender(state, List.of()).orElse(null);
         if (node == null || !state.node(node).isLive()) {
             return Answer.no(node == null ? "no node is live" : node + " is not live, so it cannot send");
         }
@@ -86,10 +94,17 @@ final class AttentionCommands {
         if (Deliveries.unsent(state, true) >= Deliveries.MOST_TESTS) {
             return Answer.no(Deliveries.MOST_TESTS + " test messages are under way; try again in a minute");
         }
-        Deliveries.order(turn, new AlertMessage(
-                Deliveries.nextId(state), AlertMessage.Kind.TEST, "Test message from node " + node,
-                StoredText.of(command.who()) + " asked for this test. Nothing needs to be done.", List.of(),
-                command.id()), node, 1);
+        Deliveries.order(
+                turn,
+                new AlertMessage(
+                        Deliveries.nextId(state),
+                        AlertMessage.Kind.TEST,
+                        "Test message from node " + node,
+                        StoredText.of(command.who()) + " asked for this test. Nothing needs to be done.",
+                        List.of(),
+                        command.id()),
+                node,
+                1);
         return Answer.yes(node + " sends a test message");
     }
 }

@@ -32,18 +32,27 @@ final class Claims {
         String who = StoredText.of(command.who());
         Claim held = state.attention().claim(subject).orElse(null);
         if (!exists(state, subject)) {
-            return Answer.no(subject.kind() == Subject.Kind.GUEST
-                    ? "no guest '" + subject.name() + "'"
-                    : Commands.noNode(state, subject.name()));
+            return Answer.no(
+                    subject.kind() == Subject.Kind.GUEST
+                            ? "no guest '" + subject.name() + "'"
+                            : Commands.noNode(state, subject.name()));
         }
         if (held != null && !isOf(held, who) && !request.takeOver()) {
             return Answer.no(holder(state, held) + "; talk to them, or take over");
         }
         if (held == null && state.attention().claims().size() >= MOST) {
-            return Answer.no(MOST + " subjects are claimed, which is the limit; claim their node or the cluster instead");
+            return Answer.no(
+                    MOST + " subjects are claimed, which is the limit; claim their node or the cluster instead");
         }
-        turn.decide(Rule.OPERATOR, new AttentionEvent.TroubleClaimed(
-                new Claim(subject, who, StoredText.masked(command.why()), command.at(), state.clock().now(), null)));
+        turn.decide(
+                Rule.OPERATOR,
+                new AttentionEvent.TroubleClaimed(new Claim(
+                        subject,
+                        who,
+                        StoredText.masked(command.why()),
+                        command.at(),
+                        state.clock().now(),
+                        null)));
         return Answer.yes(Claim.personOf(who) + " works on " + subject
                 + (held == null || isOf(held, who) ? "" : " instead of " + Claim.personOf(held.who())));
     }

@@ -36,7 +36,9 @@ final class Deliveries {
     }
 
     static long unsent(ClusterState state, boolean tests) {
-        return state.attention().outbox().stream().filter(each -> isTest(each) == tests).count();
+        return state.attention().outbox().stream()
+                .filter(each -> isTest(each) == tests)
+                .count();
     }
 
     /** A live node beside those; one that is not about to leave first, then the one that sent last. */
@@ -53,13 +55,16 @@ final class Deliveries {
     }
 
     static void order(Turn turn, AlertMessage message, String node, int attempt) {
-        turn.decide(Rule.ALERT, new AttentionEvent.AlertOrdered(
-                message, node, turn.state().node(node).incarnation(), attempt));
+        turn.decide(
+                Rule.ALERT,
+                new AttentionEvent.AlertOrdered(
+                        message, node, turn.state().node(node).incarnation(), attempt));
     }
 
     /** That a message was sent counts also when it comes late; a failure only of the attempt that is awaited. */
     static void take(Turn turn, AlertReport report) {
-        AlertDelivery delivery = turn.state().attention().delivery(report.messageId()).orElse(null);
+        AlertDelivery delivery =
+                turn.state().attention().delivery(report.messageId()).orElse(null);
         if (delivery == null || !turn.state().isNode(report.node())) {
             return;
         }
@@ -67,10 +72,22 @@ final class Deliveries {
                 && report.node().equals(delivery.node())
                 && report.incarnation().equals(delivery.incarnation());
         String detail = StoredText.masked(report.detail());
-        if (report.sent() && (isAwaited || report.attempt() < delivery.attempt() || report.node().equals(delivery.node()))) {
+        if (report.sent()
+                && (isAwaited
+                        || report.attempt() < delivery.attempt()
+                        || report.node().equals(delivery.node()))) {
             AlertMessage message = delivery.message();
-            turn.decide(Rule.OWN_REPORT, new AttentionEvent.AlertAnswered(new AlertResult(
-                    message.id(), message.commandId(), message.subject(), report.node(), true, detail, report.at(), null)));
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    new AttentionEvent.AlertAnswered(new AlertResult(
+                            message.id(),
+                            message.commandId(),
+                            message.subject(),
+                            report.node(),
+                            true,
+                            detail,
+                            report.at(),
+                            null)));
         } else if (isAwaited) {
             fail(turn, delivery, detail, report.at());
         }
@@ -94,8 +111,17 @@ final class Deliveries {
     private static void fail(Turn turn, AlertDelivery delivery, String detail, Instant at) {
         AlertMessage message = delivery.message();
         Duration retryIn = retryIn(turn.state(), delivery);
-        turn.decide(at == null ? Rule.ALERT : Rule.OWN_REPORT, new AttentionEvent.AlertAnswered(new AlertResult(
-                message.id(), message.commandId(), message.subject(), delivery.node(), false, detail, at, retryIn)));
+        turn.decide(
+                at == null ? Rule.ALERT : Rule.OWN_REPORT,
+                new AttentionEvent.AlertAnswered(new AlertResult(
+                        message.id(),
+                        message.commandId(),
+                        message.subject(),
+                        delivery.node(),
+                        false,
+                        detail,
+                        at,
+                        retryIn)));
         if (Duration.ZERO.equals(retryIn)) {
             retry(turn, delivery);
         }

@@ -66,13 +66,16 @@ public final class SeenRule {
         }
         Stream<Runner> written = Stream.ofNullable(guest.lastWriter())
                 .map(writer -> new Runner(writer.node(), writer.incarnation(), writer.epoch()));
-        Optional<Runner> last = Stream.of(guest.runners().stream(), guest.discharged().stream().map(Discharged::runner), written)
+        Optional<Runner> last = Stream.of(
+                        guest.runners().stream(), guest.discharged().stream().map(Discharged::runner), written)
                 .flatMap(Function.identity())
                 .max(Comparator.comparingLong(Runner::epoch));
         Snapshot next = request instanceof OperatorCommand.AcceptLoss ? toPromote(state, guest) : null;
         return new Seen.Guest(
-                last.map(Runner::epoch).orElse(0L), last.map(Runner::node).orElse(null),
-                next == null ? null : next.id(), next == null ? null : DataLoss.of(state, guest, next));
+                last.map(Runner::epoch).orElse(0L),
+                last.map(Runner::node).orElse(null),
+                next == null ? null : next.id(),
+                next == null ? null : DataLoss.of(state, guest, next));
     }
 
     private static Snapshot toPromote(ClusterState state, GuestState guest) {
@@ -90,7 +93,8 @@ public final class SeenRule {
             return "this is cluster " + state.settings().clusterId() + ", not the one that you saw; nothing was done";
         }
         String changed = switch (command.request()) {
-            case OperatorCommand.AttentionRequest _, OperatorCommand.BeginMaintenance _,
+            case OperatorCommand.AttentionRequest _,
+                    OperatorCommand.BeginMaintenance _,
                     OperatorCommand.EndMaintenance _ -> null;
             case OperatorCommand.NodeRequest request -> ofNode(state.node(request.node()), request, seen.node());
             default -> ofGuest(state, command.request(), seen.guest());
@@ -108,7 +112,8 @@ public final class SeenRule {
             return node.name() + " has started since you looked: it is incarnation " + node.incarnation() + " now, and "
                     + liveness;
         }
-        boolean hasSent = node.incarnation().equals(seen.incarnation()) && node.sentAt().compareTo(seen.sentAt()) > 0;
+        boolean hasSent =
+                node.incarnation().equals(seen.incarnation()) && node.sentAt().compareTo(seen.sentAt()) > 0;
         return hasSent && request instanceof OperatorCommand.ConfirmOff
                 ? node.name() + " has sent a heartbeat since you looked, so it was not off; it is " + liveness + " now"
                 : null;
@@ -127,7 +132,9 @@ public final class SeenRule {
         return switch (request) {
             case OperatorCommand.AcceptLoss _ -> started != null ? started : ofLoss(state, name, before, now);
             case OperatorCommand.ClearGuest _ -> started;
-            case OperatorCommand.Switchover _, OperatorCommand.DrillGuest _, OperatorCommand.RequestStop _,
+            case OperatorCommand.Switchover _,
+                    OperatorCommand.DrillGuest _,
+                    OperatorCommand.RequestStop _,
                     OperatorCommand.RequestDisable _ -> Objects.equals(now.node(), before.node()) ? null : started;
             default -> null;
         };
@@ -136,13 +143,16 @@ public final class SeenRule {
     /** An unknown loss is larger than any other. */
     private static String ofLoss(ClusterState state, String name, Seen.Guest seen, Seen.Guest now) {
         if (now.snapshot() == null) {
-            return seen.snapshot() == null ? null : "no live node can start " + name + " from the snapshot that you saw";
+            return seen.snapshot() == null
+                    ? null
+                    : "no live node can start " + name + " from the snapshot that you saw";
         }
         if (!now.snapshot().equals(seen.snapshot())) {
-            return name + " would now start from another snapshot (" + toPromote(state, state.guests().get(name))
-                    + ") and lose " + text(now.loss());
+            return name + " would now start from another snapshot ("
+                    + toPromote(state, state.guests().get(name)) + ") and lose " + text(now.loss());
         }
-        boolean isLarger = seen.loss() != null && (now.loss() == null || now.loss().compareTo(seen.loss()) > 0);
+        boolean isLarger =
+                seen.loss() != null && (now.loss() == null || now.loss().compareTo(seen.loss()) > 0);
         return isLarger ? name + " would now lose " + text(now.loss()) + ", not " + text(seen.loss()) : null;
     }
 

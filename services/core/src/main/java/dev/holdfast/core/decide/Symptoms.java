@@ -56,7 +56,8 @@ final class Symptoms {
 
     Symptoms(ClusterState state) {
         this.state = state;
-        state.attention().troubles().stream().map(Trouble::id)
+        state.attention().troubles().stream()
+                .map(Trouble::id)
                 .filter(id -> id.subject().kind() == Subject.Kind.GUEST)
                 .forEach(ofGuests::add);
         // Nodes first: a cause stands before what follows from it.
@@ -84,7 +85,8 @@ final class Symptoms {
             if (guest.outage() != null) {
                 away.put(guest.name(), guest.outage().since().elapsed(state.nodes()));
             }
-            if (guest.phase() instanceof GuestPhase.Running running && state.node(running.runner().node()).isLive()) {
+            if (guest.phase() instanceof GuestPhase.Running running
+                    && state.node(running.runner().node()).isLive()) {
                 copies.put(guest.name(), behind(guest, running));
             }
         }
@@ -98,9 +100,11 @@ final class Symptoms {
         for (String node : state.settings().nodes()) {
             if (!node.equals(owner.name()) && guest.spec().replication().isTarget(node)) {
                 Snapshot copy = guest.replicas().get(node);
-                behind.put(node, copy != null && copy.epoch() == running.runner().epoch()
-                        ? owner.sentAt().minus(copy.takenAt())
-                        : running.since().elapsed(state.nodes()));
+                behind.put(
+                        node,
+                        copy != null && copy.epoch() == running.runner().epoch()
+                                ? owner.sentAt().minus(copy.takenAt())
+                                : running.since().elapsed(state.nodes()));
             }
         }
         return behind;
@@ -123,7 +127,9 @@ final class Symptoms {
         if (finding.area() == Finding.Area.GUARD) {
             add(new TroubleId(Kind.GUARD, node.name()), AlertWords.noGuard(node), USUAL);
         } else if (finding.area() == Finding.Area.POOL) {
-            add(new TroubleId(Kind.POOL, node.name()), AlertWords.pool(node, finding.fails()),
+            add(
+                    new TroubleId(Kind.POOL, node.name()),
+                    AlertWords.pool(node, finding.fails()),
                     finding.fails() ? Duration.ZERO : USUAL);
         } else if (!node.isLive()) {
             add(new TroubleId(Kind.NODE, node.name()), AlertWords.node(state, node), graceOf(node.liveness()));
@@ -156,11 +162,14 @@ final class Symptoms {
                 .map(Trouble::id);
         Stream<TroubleId> awaited = state.settings().nodes().stream()
                 .filter(node -> guest.mayRunOn(node)
-                        || guest.runners().isEmpty() && guest.lastWriter() != null && guest.lastWriter().node().equals(node))
+                        || guest.runners().isEmpty()
+                                && guest.lastWriter() != null
+                                && guest.lastWriter().node().equals(node))
                 .filter(node -> !state.node(node).isLive())
                 .map(node -> new TroubleId(Kind.NODE, node))
                 .filter(byCause::containsKey);
-        return Stream.concat(lostWith, awaited).findFirst()
+        return Stream.concat(lostWith, awaited)
+                .findFirst()
                 .or(() -> Optional.of(cluster()).filter(id -> guest.runners().isEmpty() && byCause.containsKey(id)));
     }
 
@@ -190,7 +199,8 @@ final class Symptoms {
 
     /** Each incarnation numbers its heartbeats anew. */
     private boolean isJustBack(NodeState node) {
-        return node.lastSeq() >= 0 && node.lastSeq() < CATCH_UP.dividedBy(state.settings().timing().beat());
+        return node.lastSeq() >= 0
+                && node.lastSeq() < CATCH_UP.dividedBy(state.settings().timing().beat());
     }
 
     private TroubleId own(Kind kind, GuestState guest) {

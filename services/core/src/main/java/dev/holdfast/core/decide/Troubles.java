@@ -29,8 +29,10 @@ final class Troubles {
             return;
         }
         for (Decision decision : turn.decisions()) {
-            if (decision.event() instanceof GuestEvent.RunnerDischarged lost && lost.ending() == GuestEvent.Ending.LOST) {
-                turn.observe(state -> withLost(state, lost.runner().node(), state.guests().get(lost.guest())));
+            if (decision.event() instanceof GuestEvent.RunnerDischarged lost
+                    && lost.ending() == GuestEvent.Ending.LOST) {
+                turn.observe(state ->
+                        withLost(state, lost.runner().node(), state.guests().get(lost.guest())));
             }
         }
     }
@@ -56,11 +58,15 @@ final class Troubles {
         for (Trouble trouble : turn.state().attention().troubles()) {
             List<Symptom> present = symptoms.of(trouble.id());
             if (opens(trouble, present, now)) {
-                turn.decide(Rule.TROUBLE, new AttentionEvent.TroubleOpened(
-                        trouble.id(), AlertWords.headline(turn.state(), trouble, present)));
+                turn.decide(
+                        Rule.TROUBLE,
+                        new AttentionEvent.TroubleOpened(
+                                trouble.id(), AlertWords.headline(turn.state(), trouble, present)));
             } else if (trouble.isOpen() && hasPassed(settle, trouble.wellSince(), now)) {
-                turn.decide(Rule.TROUBLE, new AttentionEvent.TroubleClosed(
-                        trouble.id(), trouble.wellSince().minus(trouble.since())));
+                turn.decide(
+                        Rule.TROUBLE,
+                        new AttentionEvent.TroubleClosed(
+                                trouble.id(), trouble.wellSince().minus(trouble.since())));
             }
         }
     }
@@ -68,11 +74,13 @@ final class Troubles {
     /** An open one is opened once more when a warning has become a failure. */
     private static boolean opens(Trouble trouble, List<Symptom> present, Duration now) {
         return switch (trouble.stage()) {
-            case WATCHED -> !trouble.lostGuests().isEmpty()
-                    || present.stream().anyMatch(symptom -> hasPassed(symptom.grace(), trouble.since(), now));
-            case OPEN, TOLD -> AlertWords.isWarning(trouble.says())
-                    && !present.isEmpty()
-                    && !AlertWords.isWarning(present.getFirst().says());
+            case WATCHED ->
+                !trouble.lostGuests().isEmpty()
+                        || present.stream().anyMatch(symptom -> hasPassed(symptom.grace(), trouble.since(), now));
+            case OPEN, TOLD ->
+                AlertWords.isWarning(trouble.says())
+                        && !present.isEmpty()
+                        && !AlertWords.isWarning(present.getFirst().says());
             case OVER -> !trouble.lostGuests().isEmpty() || !present.isEmpty();
         };
     }

@@ -21,7 +21,8 @@ final class AttentionFold {
     private AttentionFold() {}
 
     static ClusterState apply(ClusterState state, AttentionEvent event) {
-        ClusterState next = state.withAttention(after(state.attention(), event, state.clock().now()));
+        ClusterState next = state.withAttention(
+                after(state.attention(), event, state.clock().now()));
         // A clock that has stood would count the whole pause at its next step.
         return next.attention().isIdle() ? next.withClock(AlertClock.ZERO) : next;
     }
@@ -29,18 +30,30 @@ final class AttentionFold {
     private static Attention after(Attention before, AttentionEvent event, Duration now) {
         return switch (event) {
             case AttentionEvent.AlertsEnabled enabled -> before.withSettle(enabled.settle());
-            case AttentionEvent.AlertsDisabled _ -> before.withSettle(null).withSilence(null).withTroubles(List.of())
-                    .withOutbox(before.outbox().stream().filter(each -> each.message().commandId() != null).toList());
+            case AttentionEvent.AlertsDisabled _ ->
+                before.withSettle(null)
+                        .withSilence(null)
+                        .withTroubles(List.of())
+                        .withOutbox(before.outbox().stream()
+                                .filter(each -> each.message().commandId() != null)
+                                .toList());
             case AttentionEvent.AlertsFailed _ -> Attention.NONE.withLastResult(before.lastResult());
             case AttentionEvent.AlertsSilenced silenced -> before.withSilence(silenced.silence());
             case AttentionEvent.SilenceEnded _ -> before.withSilence(null);
             case AttentionEvent.TroubleClaimed(Claim claim) ->
-                before.withClaims(Stream.concat(claimsBeside(before, claim.subject()), Stream.of(claim)).toList());
-            case AttentionEvent.ClaimEnded ended -> before.withClaims(claimsBeside(before, ended.subject()).toList());
+                before.withClaims(Stream.concat(claimsBeside(before, claim.subject()), Stream.of(claim))
+                        .toList());
+            case AttentionEvent.ClaimEnded ended ->
+                before.withClaims(claimsBeside(before, ended.subject()).toList());
             case AttentionEvent.TroubleOpened opened ->
                 changed(before, List.of(opened.trouble()), trouble -> trouble.opened(opened.says()));
-            case AttentionEvent.TroubleClosed closed -> changed(before, List.of(closed.trouble()), trouble ->
-                    trouble.stage() == Trouble.Stage.TOLD ? trouble.with(Trouble.Stage.OVER).withLost(List.of(), null) : null);
+            case AttentionEvent.TroubleClosed closed ->
+                changed(
+                        before,
+                        List.of(closed.trouble()),
+                        trouble -> trouble.stage() == Trouble.Stage.TOLD
+                                ? trouble.with(Trouble.Stage.OVER).withLost(List.of(), null)
+                                : null);
             case AttentionEvent.AlertOrdered order ->
                 ordered(order.attempt() == 1 ? told(before, order.message()) : before, order, now);
             case AttentionEvent.AlertAnswered(AlertResult result) -> answered(before, result, now);
@@ -72,8 +85,13 @@ final class AttentionFold {
         List<String> tried = new ArrayList<>(earlier == null ? List.of() : earlier.tried());
         tried.add(order.node());
         AlertDelivery delivery = new AlertDelivery(
-                order.message(), order.node(), order.incarnation(), order.attempt(),
-                earlier == null ? 0 : earlier.rounds(), tried, now.plus(AlertDelivery.REPORT_WITHIN));
+                order.message(),
+                order.node(),
+                order.incarnation(),
+                order.attempt(),
+                earlier == null ? 0 : earlier.rounds(),
+                tried,
+                now.plus(AlertDelivery.REPORT_WITHIN));
         List<AlertDelivery> outbox = new ArrayList<>(before.outbox());
         if (earlier == null) {
             outbox.add(delivery);
@@ -92,10 +110,16 @@ final class AttentionFold {
             outbox.remove(delivery);
         } else {
             boolean endsRound = !result.retryIn().isZero();
-            outbox.set(outbox.indexOf(delivery), new AlertDelivery(
-                    delivery.message(), delivery.node(), null, delivery.attempt(),
-                    delivery.rounds() + (endsRound ? 1 : 0), endsRound ? List.of() : delivery.tried(),
-                    now.plus(result.retryIn())));
+            outbox.set(
+                    outbox.indexOf(delivery),
+                    new AlertDelivery(
+                            delivery.message(),
+                            delivery.node(),
+                            null,
+                            delivery.attempt(),
+                            delivery.rounds() + (endsRound ? 1 : 0),
+                            endsRound ? List.of() : delivery.tried(),
+                            now.plus(result.retryIn())));
         }
         return before.withOutbox(outbox).withLastResult(result);
     }

@@ -45,29 +45,46 @@ final class AlertedCluster {
     }
 
     private void copy(GuestState guest) {
-        if (guest.phase() instanceof GuestPhase.Running running && cluster.machine(running.runner().node()).up) {
-            cluster.replicated(guest.name(), cluster.machines.keySet().stream()
-                    .filter(node -> cluster.machine(node).up && !unreached.contains(node))
-                    .filter(node -> !node.equals(running.runner().node()))
-                    .toArray(String[]::new));
+        if (guest.phase() instanceof GuestPhase.Running running
+                && cluster.machine(running.runner().node()).up) {
+            cluster.replicated(
+                    guest.name(),
+                    cluster.machines.keySet().stream()
+                            .filter(node -> cluster.machine(node).up && !unreached.contains(node))
+                            .filter(node -> !node.equals(running.runner().node()))
+                            .toArray(String[]::new));
         }
     }
 
     /** The guest db, which runs on a and has a copy on c, cannot be copied to that node. */
     void copyFails(String target, int failures) {
         cluster.report(new ReplicaReport.ReplicationFailed(
-                "db", "a", cluster.machine("a").incarnation, target, "no route", failures,
-                cluster.db().replicas().get("c"), Duration.ZERO));
+                "db",
+                "a",
+                cluster.machine("a").incarnation,
+                target,
+                "no route",
+                failures,
+                cluster.db().replicas().get("c"),
+                Duration.ZERO));
     }
 
     private void send(AlertDelivery delivery) {
         cluster.report(new AlertReport(
-                delivery.node(), delivery.incarnation(), delivery.message().id(), delivery.attempt(), true, "mail",
+                delivery.node(),
+                delivery.incarnation(),
+                delivery.message().id(),
+                delivery.attempt(),
+                true,
+                "mail",
                 Instant.EPOCH));
     }
 
     List<AlertMessage> messages() {
-        return cluster.events(AlertOrdered.class).stream().map(AlertOrdered::message).distinct().toList();
+        return cluster.events(AlertOrdered.class).stream()
+                .map(AlertOrdered::message)
+                .distinct()
+                .toList();
     }
 
     List<String> subjects() {

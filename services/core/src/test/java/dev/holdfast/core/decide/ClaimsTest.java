@@ -27,9 +27,11 @@ class ClaimsTest {
         ask("nightshift", new ClaimTrouble(C, false));
         cluster.beatsFor(Duration.ofSeconds(200));
 
-        assertThat(ask("dayshift", new ClaimTrouble(C, false))).isEqualTo(
-                "refused: nightshift has worked on node c since 1970-01-01 00:00 UTC (3 m); talk to them, or take over");
-        assertThat(ask("dayshift", new ClaimTrouble(C, true))).isEqualTo("accepted: dayshift works on node c instead of nightshift");
+        assertThat(ask("dayshift", new ClaimTrouble(C, false)))
+                .isEqualTo(
+                        "refused: nightshift has worked on node c since 1970-01-01 00:00 UTC (3 m); talk to them, or take over");
+        assertThat(ask("dayshift", new ClaimTrouble(C, true)))
+                .isEqualTo("accepted: dayshift works on node c instead of nightshift");
         assertThat(cluster.state().attention().claims()).extracting(Claim::who).containsExactly("dayshift");
         assertThat(cluster.events(AlertOrdered.class)).isEmpty();
     }
@@ -38,8 +40,10 @@ class ClaimsTest {
     void onlyItsHolderReleasesAClaimFromWhicheverMachine() {
         ask("nightshift (proven; says console)", new ClaimTrouble(C, false));
 
-        assertThat(ask("dayshift (proven; says nightshift)", new ReleaseTrouble(C))).startsWith("refused: nightshift has");
-        assertThat(ask("nightshift (proven; says root@a)", new ReleaseTrouble(C))).startsWith("accepted");
+        assertThat(ask("dayshift (proven; says nightshift)", new ReleaseTrouble(C)))
+                .startsWith("refused: nightshift has");
+        assertThat(ask("nightshift (proven; says root@a)", new ReleaseTrouble(C)))
+                .startsWith("accepted");
         assertThat(ask("nightshift", new ReleaseTrouble(C))).isEqualTo("refused: nobody works on node c");
     }
 
@@ -54,7 +58,8 @@ class ClaimsTest {
         assertThat(cluster.events(ClaimEnded.class)).isEmpty();
         cluster.beatsFor(Duration.ofSeconds(15));
 
-        assertThat(cluster.events(ClaimEnded.class)).extracting(ClaimEnded::reason)
+        assertThat(cluster.events(ClaimEnded.class))
+                .extracting(ClaimEnded::reason)
                 .containsExactly("it is well again", "it is well again");
     }
 
@@ -80,7 +85,9 @@ class ClaimsTest {
         cluster.orders.carryOutAll();
         cluster.beatsFor(Duration.ofSeconds(3));
 
-        assertThat(cluster.state().attention().claims()).extracting(Claim::subject).containsExactly(C);
+        assertThat(cluster.state().attention().claims())
+                .extracting(Claim::subject)
+                .containsExactly(C);
     }
 
     @Test
@@ -91,7 +98,8 @@ class ClaimsTest {
         });
 
         assertThat(ask("dayshift", new ClaimTrouble(C, false))).startsWith("refused: 100 subjects are claimed");
-        assertThat(cluster.state().attention().claims().getFirst().who()).isEqualTo("x" + "\uD83D\uDE00".repeat(239) + "...");
+        assertThat(cluster.state().attention().claims().getFirst().who())
+                .isEqualTo("x" + "\uD83D\uDE00".repeat(239) + "...");
     }
 
     private String ask(String who, Request request) {

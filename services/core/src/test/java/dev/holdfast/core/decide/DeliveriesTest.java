@@ -38,7 +38,9 @@ class DeliveriesTest {
         assertThat(senders()).containsExactly("a");
         cluster.beatsFor(Duration.ofSeconds(5));
 
-        assertThat(order()).isEqualTo(new AlertOrdered(first.message(), "b", cluster.node("b").incarnation(), 2));
+        assertThat(order())
+                .isEqualTo(
+                        new AlertOrdered(first.message(), "b", cluster.node("b").incarnation(), 2));
     }
 
     @Test
@@ -104,8 +106,16 @@ class DeliveriesTest {
         report(order(), false);
 
         assertThat(senders()).containsExactly("c");
-        assertThat(cluster.last(AlertAnswered.class).result()).isEqualTo(new AlertResult(
-                order().message().id(), id, "Test message from node c", "c", false, "no mail server", Instant.EPOCH, null));
+        assertThat(cluster.last(AlertAnswered.class).result())
+                .isEqualTo(new AlertResult(
+                        order().message().id(),
+                        id,
+                        "Test message from node c",
+                        "c",
+                        false,
+                        "no mail server",
+                        Instant.EPOCH,
+                        null));
         assertThat(cluster.state().attention().isIdle()).isTrue();
     }
 
@@ -152,12 +162,19 @@ class DeliveriesTest {
     }
 
     private List<String> senders() {
-        return cluster.events(AlertOrdered.class).stream().map(AlertOrdered::node).toList();
+        return cluster.events(AlertOrdered.class).stream()
+                .map(AlertOrdered::node)
+                .toList();
     }
 
     private void report(AlertOrdered order, boolean sent) {
         cluster.report(new AlertReport(
-                order.node(), order.incarnation(), order.message().id(), order.attempt(), sent,
-                sent ? "mail" : "no mail\nserver", Instant.EPOCH));
+                order.node(),
+                order.incarnation(),
+                order.message().id(),
+                order.attempt(),
+                sent,
+                sent ? "mail" : "no mail\nserver",
+                Instant.EPOCH));
     }
 }

@@ -47,8 +47,9 @@ class SeenRuleTest {
         cluster.beat("a");
         cluster.crashUntilSuspect("a");
 
-        assertThat(ask(A_IS_OFF, seen).summary()).isEqualTo("refused: a has sent a heartbeat since you looked, so it was "
-                + "not off; it is suspect now; look again before you repeat this");
+        assertThat(ask(A_IS_OFF, seen).summary())
+                .isEqualTo("refused: a has sent a heartbeat since you looked, so it was "
+                        + "not off; it is suspect now; look again before you repeat this");
         assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
         assertThat(ask(A_IS_OFF, null).accepted()).isTrue();
     }
@@ -62,7 +63,8 @@ class SeenRuleTest {
         assertThat(ask(new DrainNode("a"), seen).accepted()).isFalse();
         assertThat(ask(new BeginMaintenance("a"), seen).accepted()).isTrue();
         cluster.crashUntilSuspect("a");
-        assertThat(ask(A_IS_OFF, seen).answer()).startsWith("a has started since you looked: it is incarnation 2.1 now");
+        assertThat(ask(A_IS_OFF, seen).answer())
+                .startsWith("a has started since you looked: it is incarnation 2.1 now");
         assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
     }
 
@@ -74,8 +76,12 @@ class SeenRuleTest {
         Heartbeat newest = (Heartbeat) cluster.inputs().getLast().body();
         cluster.crashUntilSuspect("a");
 
-        assertThat(ask(A_IS_OFF, SeenRule.of(published, A_IS_OFF, _ -> Optional.empty())).accepted()).isFalse();
-        assertThat(ask(A_IS_OFF, SeenRule.of(published, A_IS_OFF, _ -> Optional.of(newest))).accepted()).isTrue();
+        assertThat(ask(A_IS_OFF, SeenRule.of(published, A_IS_OFF, _ -> Optional.empty()))
+                        .accepted())
+                .isFalse();
+        assertThat(ask(A_IS_OFF, SeenRule.of(published, A_IS_OFF, _ -> Optional.of(newest)))
+                        .accepted())
+                .isTrue();
     }
 
     @Test
@@ -93,7 +99,8 @@ class SeenRuleTest {
         String id = ask(A_IS_OFF, new Seen("cluster-2", null, null)).commandId();
         cluster.mark();
 
-        cluster.read("operator.commands", "a", new OperatorCommand(id, "day", "", Instant.EPOCH, A_IS_OFF, look(A_IS_OFF)));
+        cluster.read(
+                "operator.commands", "a", new OperatorCommand(id, "day", "", Instant.EPOCH, A_IS_OFF, look(A_IS_OFF)));
 
         assertThat(cluster.events()).isEmpty();
     }
@@ -122,7 +129,8 @@ class SeenRuleTest {
     void aLargerLossIsNotAcceptedAndASmallerOneIs() {
         waitsWithTooMuchLoss();
 
-        assertThat(ask(ACCEPT, losing(Duration.ofSeconds(2))).answer()).startsWith("db would now lose 10500 ms, not 2000 ms");
+        assertThat(ask(ACCEPT, losing(Duration.ofSeconds(2))).answer())
+                .startsWith("db would now lose 10500 ms, not 2000 ms");
         assertThat(ask(ACCEPT, losing(Duration.ofHours(1))).accepted()).isTrue();
     }
 
@@ -143,7 +151,8 @@ class SeenRuleTest {
         cluster.beatsFor(Duration.ofSeconds(3));
         cluster.orders.carryOutAll();
 
-        assertThat(look(new RequestStop("db")).guest().epoch()).isGreaterThan(seen.guest().epoch());
+        assertThat(look(new RequestStop("db")).guest().epoch())
+                .isGreaterThan(seen.guest().epoch());
         assertThat(ask(new RequestStop("db"), seen).accepted()).isTrue();
     }
 

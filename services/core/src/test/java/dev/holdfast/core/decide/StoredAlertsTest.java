@@ -86,7 +86,10 @@ class StoredAlertsTest {
     private void note() {
         List<AttentionEvent> events = cluster.events(AttentionEvent.class);
         for (AttentionEvent event : events.subList(noted, events.size())) {
-            decided.append(cluster.state().clock().now().toSeconds()).append(" s ").append(event).append('\n');
+            decided.append(cluster.state().clock().now().toSeconds())
+                    .append(" s ")
+                    .append(event)
+                    .append('\n');
         }
         noted = events.size();
     }

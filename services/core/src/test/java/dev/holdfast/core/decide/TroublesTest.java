@@ -60,7 +60,8 @@ class TroublesTest {
         world.passes(300);
         cluster.reboot("a");
         world.passes(110);
-        assertThat(world.subjects()).containsExactly("Node a is fenced", "1 of 1 guest answers again after the loss of node a");
+        assertThat(world.subjects())
+                .containsExactly("Node a is fenced", "1 of 1 guest answers again after the loss of node a");
         world.passes(50);
 
         assertThat(cluster.events(TroubleOpened.class)).hasSize(1);
@@ -109,7 +110,9 @@ class TroublesTest {
             each.orders.carryOutAll();
         }
 
-        assertThat(cluster.events()).filteredOn(event -> !(event instanceof AttentionEvent)).isEqualTo(plain.events());
+        assertThat(cluster.events())
+                .filteredOn(event -> !(event instanceof AttentionEvent))
+                .isEqualTo(plain.events());
     }
 
     @Test
@@ -118,7 +121,8 @@ class TroublesTest {
         cluster.crash("a");
         world.passes(200);
 
-        assertThat(world.subjects()).containsExactly("Node a is fenced", "0 of 1 guest answers again after the loss of node a");
+        assertThat(world.subjects())
+                .containsExactly("Node a is fenced", "0 of 1 guest answers again after the loss of node a");
         assertThat(world.messages().getLast().body()).contains("Guest db waits: promoting b would lose");
     }
 
@@ -204,7 +208,8 @@ class TroublesTest {
         world.passes(65);
 
         assertThat(world.subjects()).containsExactly("Trouble with the replication of guest db");
-        assertThat(world.messages().getFirst().body()).startsWith("Guest db is not copied: test paused its replication.");
+        assertThat(world.messages().getFirst().body())
+                .startsWith("Guest db is not copied: test paused its replication.");
     }
 
     @Test
@@ -223,7 +228,10 @@ class TroublesTest {
         cluster.orders.stopFailed("db");
         world.passes(3);
 
-        assertThat(world.messages()).singleElement().extracting(AlertMessage::body).asString()
+        assertThat(world.messages())
+                .singleElement()
+                .extracting(AlertMessage::body)
+                .asString()
                 .startsWith("Guest db is in error: ");
     }
 
@@ -247,7 +255,8 @@ class TroublesTest {
         world.unreached.add("c");
         world.passes(250);
 
-        assertThat(world.subjects()).containsExactly("Trouble with the pool of node c", "Trouble with the pool of node c");
+        assertThat(world.subjects())
+                .containsExactly("Trouble with the pool of node c", "Trouble with the pool of node c");
         assertThat(world.messages().getLast().body()).startsWith("Node c: its pool tank is faulted: two disks gone.");
     }
 
@@ -291,7 +300,13 @@ class TroublesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-PT1S, false, false", "PT0S, true, false", "PT24H, true, true", "PT25H, true, false", "PT169H, false, false"})
+    @CsvSource({
+        "-PT1S, false, false",
+        "PT0S, true, false",
+        "PT24H, true, true",
+        "PT25H, true, false",
+        "PT169H, false, false"
+    })
     void timesHaveLimits(Duration time, boolean asSilence, boolean asSettlingTime) {
         assertThat(cluster.ask("day", new SilenceAlerts(time), null).accepted()).isEqualTo(asSilence);
         assertThat(cluster.ask("day", new EnableAlerts(time), null).accepted()).isEqualTo(asSettlingTime);
@@ -314,10 +329,13 @@ class TroublesTest {
     void stepsThatFailAreUndoneAndTurnAlertsOff() {
         Turn turn = new Turn(cluster.state(), cluster.inputs().getLast());
 
-        turn.attempt(() -> {
-            turn.decide(Rule.ALERT, new AlertsDisabled("nobody"));
-            throw new IllegalStateException();
-        }, Rule.ALERT, _ -> new AlertsFailed("a bug"));
+        turn.attempt(
+                () -> {
+                    turn.decide(Rule.ALERT, new AlertsDisabled("nobody"));
+                    throw new IllegalStateException();
+                },
+                Rule.ALERT,
+                _ -> new AlertsFailed("a bug"));
 
         assertThat(turn.decisions()).singleElement().satisfies(decision -> {
             assertThat(decision.event()).isEqualTo(new AlertsFailed("a bug"));

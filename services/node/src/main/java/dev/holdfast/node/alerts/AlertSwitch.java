@@ -15,7 +15,9 @@ record AlertSwitch(boolean on, Instant silencedUntil) {
     static AlertSwitch of(Attention attention) {
         return new AlertSwitch(
                 attention.alertsOn(),
-                attention.silence() == null ? Instant.EPOCH : attention.silence().endsAbout());
+                attention.silence() == null
+                        ? Instant.EPOCH
+                        : attention.silence().endsAbout());
     }
 
     boolean isSilenced(Instant now) {

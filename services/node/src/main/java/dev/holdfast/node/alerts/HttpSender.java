@@ -108,7 +108,8 @@ final class HttpSender {
     private static String reason(Exception failed) {
         return switch (failed) {
             case UnknownHostException _ -> "no address found for its host. Check the URL";
-            case ConnectException _, NoRouteToHostException _ -> "no connection to its host. Check the URL and the firewall";
+            case ConnectException _, NoRouteToHostException _ ->
+                "no connection to its host. Check the URL and the firewall";
             case SSLException _ -> "no TLS with its host. Check the name in the server's certificate, and caFile";
             default -> "the request failed (" + failed.getClass().getSimpleName() + "). Check the URL";
         };

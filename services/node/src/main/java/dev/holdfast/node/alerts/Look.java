@@ -32,8 +32,10 @@ public final class Look {
      */
     public static Look at(DecisionWatch log, Duration leaseMargin, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
-        Optional<AlertSwitch> alerts =
-                log.cluster().filter(_ -> isCaughtUp).map(ClusterView::attention).map(AlertSwitch::of);
+        Optional<AlertSwitch> alerts = log.cluster()
+                .filter(_ -> isCaughtUp)
+                .map(ClusterView::attention)
+                .map(AlertSwitch::of);
         return of(leaseMargin.isPositive(), alerts, undecided);
     }
 

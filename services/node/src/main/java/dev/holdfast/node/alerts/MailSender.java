@@ -48,7 +48,8 @@ final class MailSender {
             String why = without(user, password, reason(mail, failed));
             return failed instanceof SendFailedException partly && isSentToSome(partly)
                     ? new Outcome(
-                            Outcome.Reach.SOME, Channel.EMAIL.label + AlertResult.FAILED + " for some addresses: " + why)
+                            Outcome.Reach.SOME,
+                            Channel.EMAIL.label + AlertResult.FAILED + " for some addresses: " + why)
                     : Outcome.failed(Channel.EMAIL, why);
         }
     }

@@ -103,7 +103,9 @@ final class Outbox implements AutoCloseable {
                     return Optional.empty();
                 }
                 Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                return left.isPositive() ? Optional.of(remembered(alert, sender.send(channel, alert, left))) : tooLate();
+                return left.isPositive()
+                        ? Optional.of(remembered(alert, sender.send(channel, alert, left)))
+                        : tooLate();
             } catch (UnusableReceivers unusable) {
                 return Optional.of(new Outcome(Outcome.Reach.NONE, unusable.getMessage()));
             } catch (InterruptedException closed) {
@@ -123,7 +125,8 @@ final class Outbox implements AutoCloseable {
         }
 
         private Optional<Outcome> tooLate() {
-            return failed("no answer within " + DurationText.of(limit) + ". Check the server's address and the firewall");
+            return failed(
+                    "no answer within " + DurationText.of(limit) + ". Check the server's address and the firewall");
         }
 
         private Optional<Outcome> failed(String why) {

@@ -53,7 +53,8 @@ record QuorumLoss(Phase phase, Instant since, Duration lost, Duration well) {
         Duration longer = lost.plus(elapsed);
         Duration allowed = phase == Phase.STOPPED ? limit.multipliedBy(PATIENCE) : limit;
         boolean opens = !isOpen() && !silenced && longer.compareTo(allowed) >= 0;
-        return new QuorumLoss(opens ? Phase.DUE : phase, since == null ? now.minus(elapsed) : since, longer, Duration.ZERO);
+        return new QuorumLoss(
+                opens ? Phase.DUE : phase, since == null ? now.minus(elapsed) : since, longer, Duration.ZERO);
     }
 
     /** The message to send now, if any. */

@@ -32,7 +32,8 @@ public record ReceiversFile(NodeFolder node) {
         Map<String, ReceiversFile> files = new LinkedHashMap<>();
         for (String name : config.nodes()) {
             NodeFolder node = folder.node(name);
-            if (Files.exists(config.reach() instanceof Net ? node.nodeYaml() : node.run().resolve(HostsFile.NAME))) {
+            if (Files.exists(
+                    config.reach() instanceof Net ? node.nodeYaml() : node.run().resolve(HostsFile.NAME))) {
                 files.put(name, new ReceiversFile(node));
             }
         }

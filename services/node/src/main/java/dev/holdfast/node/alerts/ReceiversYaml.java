@@ -64,7 +64,9 @@ final class ReceiversYaml {
                 .orElseThrow(() -> mail.refusal("host", "is missing. Add the name of the mail server"));
         if (!HOST.matcher(host).matches()) {
             throw mail.refusal(
-                    "host", host.replaceAll("(?s).*@", "...@"), "must be only a name or an address. Use port for the port");
+                    "host",
+                    host.replaceAll("(?s).*@", "...@"),
+                    "must be only a name or an address. Use port for the port");
         }
         Optional<Integer> port = mail.text("port").map(text -> port(mail, text));
         Security security = mail.text("security")
@@ -99,7 +101,8 @@ final class ReceiversYaml {
         Optional<String> user = mail.text("user");
         Optional<Secret> password = secret(mail, "password");
         if (user.isPresent() != password.isPresent()) {
-            throw mail.refusal(user.isEmpty() ? "user" : "password", "is missing. Give both user and password, or none");
+            throw mail.refusal(
+                    user.isEmpty() ? "user" : "password", "is missing. Give both user and password, or none");
         }
         return user.map(name -> new Login(name, password.orElseThrow()));
     }
@@ -126,7 +129,8 @@ final class ReceiversYaml {
 
     private Optional<Endpoint> endpoint(Section top, String field) {
         return top.section(field, "url", "urlFile", "caFile").map(section -> {
-            Secret url = secret(section, "url").orElseThrow(() -> section.refusal("url", "is missing. Add url or urlFile"));
+            Secret url =
+                    secret(section, "url").orElseThrow(() -> section.refusal("url", "is missing. Add url or urlFile"));
             if (url instanceof Secret.Written && httpUrl(url.value()).isEmpty()) {
                 throw section.refusal("url", URL_RULE);
             }
@@ -137,7 +141,8 @@ final class ReceiversYaml {
     private Optional<Secret> secret(Section section, String field) {
         String fileField = field + "File";
         Optional<Secret> written = section.text(field).map(text -> new Secret.Written(section.full(field), text));
-        Optional<Secret> inFile = path(section, fileField).map(file -> new Secret.InFile(section.full(fileField), file));
+        Optional<Secret> inFile =
+                path(section, fileField).map(file -> new Secret.InFile(section.full(fileField), file));
         if (written.isPresent() && inFile.isPresent()) {
             throw section.refusal(fileField, "is given beside " + field + ". Keep one of them");
         }
@@ -156,7 +161,8 @@ final class ReceiversYaml {
         return top.text("noQuorumAfter")
                 .map(text -> DurationText.parse(text.toLowerCase(Locale.ROOT))
                         .filter(time -> time.compareTo(SOONEST) >= 0 && time.compareTo(LATEST) <= 0)
-                        .orElseThrow(() -> top.refusal("noQuorumAfter", text, "must be from 10s to 1h, for example 2m")))
+                        .orElseThrow(
+                                () -> top.refusal("noQuorumAfter", text, "must be from 10s to 1h, for example 2m")))
                 .orElse(Receivers.NO_QUORUM_AFTER);
     }
 

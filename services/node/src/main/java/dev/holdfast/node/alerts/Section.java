@@ -106,7 +106,8 @@ final class Section {
     }
 
     UnusableReceivers refusal(String field, String rule) {
-        return new UnusableReceivers((fields.containsKey(field) ? at(fields.get(field)) : "") + full(field) + " " + rule);
+        return new UnusableReceivers(
+                (fields.containsKey(field) ? at(fields.get(field)) : "") + full(field) + " " + rule);
     }
 
     /** For a field whose value is no secret. */

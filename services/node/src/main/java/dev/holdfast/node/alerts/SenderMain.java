@@ -29,7 +29,8 @@ public final class SenderMain {
                 .execute(() -> Runtime.getRuntime().halt(1));
         Properties input = new Properties();
         input.load(new InputStreamReader(System.in, UTF_8));
-        Outcome outcome = send(new ReceiversFile(new NodeFolder(Path.of(args[0]))), Channel.valueOf(args[1]), alert(input));
+        Outcome outcome =
+                send(new ReceiversFile(new NodeFolder(Path.of(args[0]))), Channel.valueOf(args[1]), alert(input));
         System.out.writeBytes((outcome.reach() + " " + outcome.detail() + "\n").getBytes(UTF_8));
         System.out.flush();
         Runtime.getRuntime().halt(0);
@@ -41,7 +42,8 @@ public final class SenderMain {
             return switch (channel) {
                 case EMAIL -> MailSender.send(receivers.email().orElseThrow(), alert, receivers.console());
                 case WEBHOOK -> HttpSender.post(receivers.webhook().orElseThrow(), alert, receivers.console());
-                case DEAD_MAN_SWITCH -> HttpSender.call(receivers.deadManSwitch().orElseThrow());
+                case DEAD_MAN_SWITCH ->
+                    HttpSender.call(receivers.deadManSwitch().orElseThrow());
             };
         } catch (UnusableReceivers unusable) {
             return Outcome.failed(channel, unusable.getMessage());

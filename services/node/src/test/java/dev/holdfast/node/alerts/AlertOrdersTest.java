@@ -43,7 +43,8 @@ class AlertOrdersTest {
     @BeforeEach
     void begin(@TempDir Path folder) throws IOException {
         ReceiversFile file = new ReceiversFile(new NodeFolder(folder));
-        Files.writeString(file.path(), "email: {host: localhost, from: a@b, to: a@b}\nwebhook: {url: 'http://localhost/'}");
+        Files.writeString(
+                file.path(), "email: {host: localhost, from: a@b, to: a@b}\nwebhook: {url: 'http://localhost/'}");
         orders = new AlertOrders("clinic", "a", new Outbox(file, this::send, Outbox.LIMIT));
     }
 
@@ -79,7 +80,8 @@ class AlertOrdersTest {
 
         AlertReport report = reports.take();
         assertThat(report)
-                .isEqualTo(new AlertReport("a", PRESENT, "m", 2, sent, "e-mail failed: down; webhook sent", report.at()));
+                .isEqualTo(
+                        new AlertReport("a", PRESENT, "m", 2, sent, "e-mail failed: down; webhook sent", report.at()));
     }
 
     private Outcome send(Channel channel, Alert alert, Duration within) {

@@ -18,7 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HttpSenderTest {
 
     private static final Alert ALERT = new Alert(
-            "trouble-7", "clinic", "a", Kind.TROUBLE, "db waits", List.of("guest/db"),
+            "trouble-7",
+            "clinic",
+            "a",
+            Kind.TROUBLE,
+            "db waits",
+            List.of("guest/db"),
             "\"db\" <!channel> 1 < 2 password=hunter2");
 
     private final HookServer server = new HookServer();

@@ -27,6 +27,7 @@ class LookTest {
     void noBrokerIsAskedWithoutAlertsOrWithoutALease() {
         assertThat(Look.of(false, ON, NOT_ASKED).hasQuorum()).isFalse();
         assertThat(Look.of(true, Optional.empty(), NOT_ASKED).hasQuorum()).isFalse();
-        assertThat(Look.of(true, Optional.of(AlertSwitch.OFF), NOT_ASKED).alerts).contains(AlertSwitch.OFF);
+        assertThat(Look.of(true, Optional.of(AlertSwitch.OFF), NOT_ASKED).alerts)
+                .contains(AlertSwitch.OFF);
     }
 }

@@ -38,7 +38,8 @@ class MailSenderTest {
     static void start() throws Exception {
         Path keys = folder.resolve("server.p12");
         List<String> keytool = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
-        keytool.addAll(List.of("-genkeypair -alias mail -keyalg EC -dname CN=localhost -storepass changeit".split(" ")));
+        keytool.addAll(
+                List.of("-genkeypair -alias mail -keyalg EC -dname CN=localhost -storepass changeit".split(" ")));
         keytool.addAll(List.of("-ext", "san=dns:localhost", "-keystore", keys.toString()));
         assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
         KeyStore store = KeyStore.getInstance(keys.toFile(), "changeit".toCharArray());
@@ -82,7 +83,10 @@ class MailSenderTest {
         assertThat(mail.getSentDate()).isNotNull();
         assertThat(mail.getContent().toString().lines())
                 .containsExactly(
-                        "Der Gast l\u00e4uft nicht.", "", "Console: https://console/", "Sent by node a of cluster clinic.");
+                        "Der Gast l\u00e4uft nicht.",
+                        "",
+                        "Console: https://console/",
+                        "Sent by node a of cluster clinic.");
     }
 
     @Test
@@ -90,7 +94,10 @@ class MailSenderTest {
         ReceiversFile file = receivers(false, "host: localhost, security: none");
 
         SenderMain.send(file, Channel.EMAIL, ALERT);
-        SenderMain.send(file, Channel.EMAIL, new Alert(ALERT.id(), "clinic", "c", ALERT.kind(), "db waits", List.of(), "again"));
+        SenderMain.send(
+                file,
+                Channel.EMAIL,
+                new Alert(ALERT.id(), "clinic", "c", ALERT.kind(), "db waits", List.of(), "again"));
 
         assertThat(server.getReceivedMessages())
                 .hasSize(4)

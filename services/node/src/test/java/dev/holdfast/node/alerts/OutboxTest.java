@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class OutboxTest {
 
-    private static final String BOTH = "email: {host: localhost, from: a@b, to: a@b}\nwebhook: {url: 'http://localhost/'}";
+    private static final String BOTH =
+            "email: {host: localhost, from: a@b, to: a@b}\nwebhook: {url: 'http://localhost/'}";
 
     @TempDir
     private Path folder;

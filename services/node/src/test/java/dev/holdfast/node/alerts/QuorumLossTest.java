@@ -47,7 +47,9 @@ class QuorumLossTest {
             Instant end = now.plusSeconds(Long.parseLong(word.split(":")[1]));
             while (now.isBefore(end)) {
                 now = now.plus(STEP);
-                loss = condition.equals("well") ? loss.withQuorum(STEP) : loss.withoutQuorum(STEP, now, LIMIT, silenced);
+                loss = condition.equals("well")
+                        ? loss.withQuorum(STEP)
+                        : loss.withoutQuorum(STEP, now, LIMIT, silenced);
                 Optional<Kind> due = loss.due(LIMIT, silenced);
                 if (due.isPresent() && !condition.equals("unreachable")) {
                     sent.add(due.get() + "@" + now.getEpochSecond());

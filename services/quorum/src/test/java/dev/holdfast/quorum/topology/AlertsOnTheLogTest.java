@@ -25,19 +25,43 @@ class AlertsOnTheLogTest {
             cluster.failover();
             ask(cluster, new OperatorCommand.ClaimTrouble(Subject.node("a"), false), null);
             AlertOrdered order = cluster.last(AlertOrdered.class);
-            cluster.send(TopicCatalogue.FENCE_REPORTS, order.node(), new AlertReport(
-                    order.node(), order.incarnation(), order.message().id(), 1, true, "mail", PlayedCluster.NOW));
+            cluster.send(
+                    TopicCatalogue.FENCE_REPORTS,
+                    order.node(),
+                    new AlertReport(
+                            order.node(),
+                            order.incarnation(),
+                            order.message().id(),
+                            1,
+                            true,
+                            "mail",
+                            PlayedCluster.NOW));
             cluster.beatFor(Duration.ofSeconds(2));
             ask(cluster, new OperatorCommand.SilenceAlerts(Duration.ofHours(1)), null);
 
             ClusterState folded = cluster.folded();
-            assertThat(cluster.events()).containsSubsequence(
-                    "AlertsEnabled", "NodeFenced", "TroubleOpened", "AlertOrdered", "AlertAnswered", "AlertOrdered");
-            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, ClusterView.class).getLast().attention())
+            assertThat(cluster.events())
+                    .containsSubsequence(
+                            "AlertsEnabled",
+                            "NodeFenced",
+                            "TroubleOpened",
+                            "AlertOrdered",
+                            "AlertAnswered",
+                            "AlertOrdered");
+            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, ClusterView.class)
+                            .getLast()
+                            .attention())
                     .isEqualTo(folded.attention());
-            assertThat(new EntityStore(cluster.driver.getKeyValueStore(QuorumTopology.STORE), new EntityCodec(cluster.codecs()))
-                    .load().state()).isEqualTo(folded);
-            assertThat(new Replay(cluster.codecs()).run(cluster.journalValues().iterator()).isSound()).isTrue();
+            assertThat(new EntityStore(
+                                    cluster.driver.getKeyValueStore(QuorumTopology.STORE),
+                                    new EntityCodec(cluster.codecs()))
+                            .load()
+                            .state())
+                    .isEqualTo(folded);
+            assertThat(new Replay(cluster.codecs())
+                            .run(cluster.journalValues().iterator())
+                            .isSound())
+                    .isTrue();
         }
     }
 
@@ -52,7 +76,10 @@ class AlertsOnTheLogTest {
             int published = cluster.written(TopicCatalogue.CLUSTER_STATE).size();
             cluster.beatFor(Duration.ofSeconds(3));
 
-            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, ClusterView.class).getLast().attention().troubles())
+            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, ClusterView.class)
+                            .getLast()
+                            .attention()
+                            .troubles())
                     .singleElement()
                     .matches(trouble -> trouble.isOpen() && trouble.wellSince() != null);
             assertThat(cluster.written(TopicCatalogue.CLUSTER_STATE)).hasSize(published);
@@ -70,7 +97,10 @@ class AlertsOnTheLogTest {
     }
 
     private static void ask(PlayedCluster cluster, OperatorCommand.Request request, Seen seen) {
-        cluster.send(TopicCatalogue.OPERATOR_COMMANDS, request.target(),
-                new OperatorCommand(request.getClass().getSimpleName(), "nightshift", "", PlayedCluster.NOW, request, seen));
+        cluster.send(
+                TopicCatalogue.OPERATOR_COMMANDS,
+                request.target(),
+                new OperatorCommand(
+                        request.getClass().getSimpleName(), "nightshift", "", PlayedCluster.NOW, request, seen));
     }
 }
