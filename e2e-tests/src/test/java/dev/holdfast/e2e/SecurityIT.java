@@ -385,6 +385,7 @@ class SecurityIT {
 
     @Test
     @Order(10)
+    @Tag("bench")
     void theConsoleShowsNothingWithoutALoginAndActsUnderTheProvenName() throws Exception {
         Browser.orSkip();
         String password = Files.readString(secrets.passwordOf(PERSON)).strip();
@@ -396,11 +397,12 @@ class SecurityIT {
             assertThat(page.fetch("/stream", "")).startsWith("401");
             page.fill("#password", "guessed");
             page.use("form button");
-            assertThat(page.await("#notice")).containsIgnoringCase("password");
+            assertThat(page.await("#notice")).containsIgnoringCase("password").doesNotContain("cannot be checked");
             page.fill("#password", password);
             page.use("form button");
             page.await("#me", PERSON + " may operate");
             page.await("#subject", cluster.database());
+            page.await(ConsolePage.WELL);
 
             assertThat(page.fetch("/act", "method: 'POST', body: new URLSearchParams('do=stop&why=x&guest=" + cluster.database() + "')"))
                     .startsWith("403");
