@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GuestSpecFileTest {
 
     private static final Path EXAMPLES = Path.of("../../infra/examples");
+    /** ReceiversFileTest and SitesFileTest read these. */
+    private static final List<Path> NO_GUESTS = List.of(EXAMPLES.resolve("alerts.yaml"), EXAMPLES.resolve("sites.yaml"));
     private static final String SMALLEST = """
             name: g
             command: [sleep, 100]
@@ -43,7 +45,7 @@ class GuestSpecFileTest {
     @Test
     void everyExampleIsAccepted() throws IOException {
         try (Stream<Path> files = Files.list(EXAMPLES)) {
-            assertThat(files.filter(file -> file.toString().endsWith(".yaml")))
+            assertThat(files.filter(file -> file.toString().endsWith(".yaml") && !NO_GUESTS.contains(file)))
                     .isNotEmpty()
                     .allSatisfy(file -> accepted(GuestSpecFile.read(file)));
         }
