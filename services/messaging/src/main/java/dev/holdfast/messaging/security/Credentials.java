@@ -52,8 +52,6 @@ public sealed interface Credentials {
      */
     record NameAndPassword(String user, Path passwordFile, Password typed, Path authority) implements Credentials {
 
-        private static final String MECHANISM = "SCRAM-SHA-512";
-
         public NameAndPassword(String user, Path passwordFile, Path authority) {
             this(user, passwordFile, null, authority);
         }
@@ -66,9 +64,10 @@ public sealed interface Credentials {
         /** @throws UncheckedIOException if the file cannot be read */
         @Override
         public Map<String, Object> settings() {
+            ScramProvider.install();
             Map<String, Object> settings = trusting(authority);
             settings.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "SASL_SSL");
-            settings.put(SaslConfigs.SASL_MECHANISM, MECHANISM);
+            settings.put(SaslConfigs.SASL_MECHANISM, ScramClient.MECHANISM.mechanismName());
             // A Password, so that nobody prints it.
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, new Password(
                     "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + quoted(user)
