@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Java and the class path that the cluster's processes are started with. */
@@ -27,12 +30,23 @@ final class JavaPrograms {
      * the next release has other versions of some: what it starts after an upgrade takes those that are there then.
      */
     static String byFolder(String classPath) {
+        return byFolder(classPath, JavaPrograms::libraries);
+    }
+
+    /** @param libraries lists the libraries in a folder; asked once for each folder */
+    static String byFolder(String classPath, Function<Path, List<Path>> libraries) {
         List<Path> entries = Arrays.stream(classPath.split(File.pathSeparator)).map(entry -> Path.of(entry).toAbsolutePath()).toList();
+        Set<Path> named = new HashSet<>(entries);
+        Set<Path> replaced = entries.stream()
+                .map(Path::getParent)
+                .distinct()
+                .map(libraries)
+                .filter(beside -> beside.size() > 1 && named.containsAll(beside))
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
         Set<String> shorter = new LinkedHashSet<>();
         for (Path entry : entries) {
-            List<Path> beside = libraries(entry.getParent());
-            boolean whole = beside.size() > 1 && beside.contains(entry) && entries.containsAll(beside);
-            shorter.add(whole ? entry.resolveSibling("*").toString() : entry.toString());
+            shorter.add(replaced.contains(entry) ? entry.resolveSibling("*").toString() : entry.toString());
         }
         return String.join(File.pathSeparator, shorter);
     }
