@@ -6,9 +6,12 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.OutputFormat;
+import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.receipt.ReceiptFiles;
+import dev.holdfast.view.receipt.ReceiptSecrets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,7 +160,10 @@ public final class DemoCommand extends Verb implements TopCommand {
     private void file(DemoCluster cluster, Rehearsal rehearsal) {
         if (html != null) {
             rehearsal.receipt().ifPresent(receipt -> {
-                ReceiptFiles.page(html, receipt, cluster.local().config().name());
+                ClusterConfig config = cluster.local().config();
+                try (JournalSource journal = JournalSource.of(ClusterAccess.to(config, cluster.local().folder()), config.name())) {
+                    ReceiptFiles.page(html, receipt, config.name(), ReceiptSecrets.of(journal.history(_ -> {}), receipt));
+                }
                 cluster.narrator().say("  the receipt is saved as " + html);
             });
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.drill;
 
 import dev.holdfast.audit.fold.Past;
+import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
 import dev.holdfast.cli.verb.Change;
@@ -221,17 +222,24 @@ public final class DrillCommand extends Verb implements TopCommand {
                 faults.add("the journal has no completed outage of " + guest);
             }
         }
-        List<String> files = new ArrayList<>();
-        Path folder = data().resolve(FOLDER);
         for (Receipt receipt : receipts) {
             Duration lost = receipt.loss().window();
             if (mostLost != null && (lost == null || lost.compareTo(mostLost) > 0)) {
                 faults.add(receipt.guest() + " lost " + Span.of(lost) + " of data, more than the limit of " + Span.of(mostLost));
             }
-            files.add(ReceiptFiles.file(folder, receipt, config().name()).toString());
         }
-        show(receipts, files, faults);
+        show(receipts, saved(receipts), faults);
         return faults.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private List<String> saved(List<Receipt> receipts) {
+        Path folder = data().resolve(FOLDER);
+        try (JournalSource journal = journal()) {
+            History history = journal.history(screen()::progress);
+            return receipts.stream().map(receipt -> ReceiptFiles.file(folder, receipt, config().name(), history).toString()).toList();
+        } catch (Past.BrokenJournal broken) {
+            throw Failure.failed(broken.getMessage(), broken);
+        }
     }
 
     private List<Receipt> receipts(List<String> guests, long since, Instant begun) {

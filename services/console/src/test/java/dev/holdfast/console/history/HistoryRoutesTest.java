@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.http.Request;
@@ -120,6 +121,16 @@ class HistoryRoutesTest {
                         "style-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
                 .doesNotContain("script-src");
         assertThat(receipt.headers().get("Content-Disposition")).startsWith("attachment");
+    }
+
+    @Test
+    void thePageThatADrillFilesShowsNoSecret() throws Exception {
+        try (JournalSource source = cluster.source()) {
+            History history = source.history(note -> {});
+            Path page = ReceiptFiles.file(folder.resolve("drills"), history.receipts().getLast(), RecordedCluster.NAME, history);
+
+            assertThat(Files.readString(page)).contains("bad licence (masked)").doesNotContain(SECRET);
+        }
     }
 
     @Test

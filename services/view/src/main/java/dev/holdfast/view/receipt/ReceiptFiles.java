@@ -1,5 +1,6 @@
 package dev.holdfast.view.receipt;
 
+import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Json;
@@ -14,14 +15,10 @@ public final class ReceiptFiles {
 
     private ReceiptFiles() {}
 
-    /** Writes the page, in which only what looks like a password is masked. */
-    public static void page(Path file, Receipt receipt, String cluster) {
-        page(file, receipt, cluster, Secrets.NONE);
-    }
-
     /**
      * Writes the page.
      *
+     * @param secrets see {@link ReceiptSecrets}
      * @throws Failure if that fails
      */
     public static void page(Path file, Receipt receipt, String cluster, Secrets secrets) {
@@ -32,10 +29,11 @@ public final class ReceiptFiles {
      * Files the page, and the same for programs, under the guest's name and the receipt's number. What is there of it
      * already is replaced: it can only know more by now.
      *
+     * @param history of the receipt; it knows which secrets the page must mask
      * @return the page
      * @throws Failure if that fails
      */
-    public static Path file(Path folder, Receipt receipt, String cluster) {
+    public static Path file(Path folder, Receipt receipt, String cluster, History history) {
         String name = receipt.guest() + "-" + receipt.number();
         Path page = folder.resolve(name + ".html");
         try {
@@ -43,7 +41,7 @@ public final class ReceiptFiles {
         } catch (IOException e) {
             throw Failure.failed(folder + " cannot be created: " + e.getMessage(), e);
         }
-        page(page, receipt, cluster);
+        page(page, receipt, cluster, ReceiptSecrets.of(history, receipt));
         write(folder.resolve(name + ".json"), Json.line(ReceiptFields.of(receipt, cluster)) + "\n");
         return page;
     }
