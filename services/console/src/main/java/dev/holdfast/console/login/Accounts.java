@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Checks passwords. The name is empty where there is one password for everybody. */
 public interface Accounts {
 
-    /** May take some seconds. */
+    /** May take half a minute, or longer if the role is hard to read. */
     Proof prove(String name, String password);
 
     /** The password, if it is in a file of the console or of the cluster anyway. */

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.console.http.StateFolder;
+import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessTopic;
 import dev.holdfast.messaging.security.Credentials;
@@ -11,13 +12,18 @@ import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
@@ -34,7 +40,17 @@ public final class ClusterAccounts implements Accounts {
 
     private static final Map<String, Role> SHARED =
             Map.of(ClusterSecrets.AUDITOR, Role.LOOK, ClusterSecrets.OPERATOR, Role.ADMINISTRATE);
-    private static final int ANSWER_WITHIN_MS = 3_000;
+    private static final int ANSWER_WITHIN_MS = 30_000;
+    /**
+     * Kafka counts TLS and SCRAM as part of a connection's setup, and drops a connection that is not set up in time. Our other
+     * clients allow a second at most, which a busy host may never meet. The limit doubles with each try.
+     */
+    private static final Map<String, Object> PATIENT = Map.of(
+            CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 3_000,
+            CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 12_000,
+            CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, 5_000,
+            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, 10_000);
+
     private static final String SILENT = "The cluster does not answer, so the password cannot be checked.";
 
     private final Supplier<ClusterConfig> config;
@@ -51,10 +67,9 @@ public final class ClusterAccounts implements Accounts {
             return new Proof.Refused();
         }
         try (ClusterAccess access = connect(name, password)) {
-            access.admin()
-                    .describeCluster(new DescribeClusterOptions().timeoutMs(ANSWER_WITHIN_MS))
-                    .clusterId()
-                    .get();
+            if (!clusterIdSeenBy(access.cluster(), name, password).equals(access.cluster().clusterId())) {
+                return new Proof.NoAnswer("Another cluster answers at these addresses, so the password cannot be checked.");
+            }
             return SHARED.containsKey(name)
                     ? new Proof.Proven(SHARED.get(name))
                     : listOf(access)
@@ -67,6 +82,22 @@ public final class ClusterAccounts implements Accounts {
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             return new Proof.NoAnswer(SILENT);
+        }
+    }
+
+    /** Any one broker answers this from memory, also without a quorum. */
+    private String clusterIdSeenBy(ClusterConfig cluster, String name, String password)
+            throws ExecutionException, InterruptedException {
+        Map<String, Object> settings =
+                new ClientSettings(cluster.brokersForUsers(), "console", typed(cluster, name, password)).admin("login");
+        settings.putAll(PATIENT);
+        Admin admin = Admin.create(settings);
+        try {
+            return admin.describeCluster(new DescribeClusterOptions().timeoutMs(ANSWER_WITHIN_MS))
+                    .clusterId()
+                    .get();
+        } finally {
+            admin.close(Duration.ZERO);
         }
     }
 
@@ -90,7 +121,10 @@ public final class ClusterAccounts implements Accounts {
     }
 
     private static Optional<AccessList> listOf(ClusterAccess access) {
-        try (Consumer<byte[], byte[]> consumer = access.consumer()) {
+        Map<String, Object> settings = new HashMap<>(PATIENT);
+        // Closing waits for the fetch that is under way.
+        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
+        try (Consumer<byte[], byte[]> consumer = access.consumer(settings)) {
             return Optional.of(new AccessTopic(consumer).readToEnd()).filter(list -> list.version() > 0);
         } catch (KafkaException noLeader) {
             return Optional.empty();
@@ -123,7 +157,10 @@ public final class ClusterAccounts implements Accounts {
     @Override
     public ClusterAccess connect(String name, String password) {
         ClusterConfig cluster = config.get();
-        return ClusterAccess.as(
-                cluster, Credentials.NameAndPassword.typed(name, password, LeastRights.authority(cluster, folder)));
+        return ClusterAccess.as(cluster, typed(cluster, name, password));
+    }
+
+    private Credentials typed(ClusterConfig cluster, String name, String password) {
+        return Credentials.NameAndPassword.typed(name, password, LeastRights.authority(cluster, folder));
     }
 }

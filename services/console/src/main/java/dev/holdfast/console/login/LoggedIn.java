@@ -42,8 +42,8 @@ record LoggedIn(Sessions sessions, String key, String name, String token) implem
             case Proof.Proven _ -> sessions.accounts().connect(name, password);
             case Proof.Refused _ -> throw Failure.failed("Your password no longer works. Log in again.");
             case Proof.RoleUnknown _ ->
-                throw Failure.noAnswer("Your role cannot be read: the cluster may have no quorum. Nothing was sent.");
-            case Proof.NoAnswer(String reason) -> throw Failure.noAnswer(reason + " Nothing was sent.");
+                throw Failure.failed("Your role cannot be read: the cluster may have no quorum. Nothing was sent.");
+            case Proof.NoAnswer(String reason) -> throw Failure.failed(reason + " Nothing was sent.");
         };
     }
 }

@@ -234,7 +234,9 @@ class LoginGateTest {
         verdict = new Proof.RoleUnknown();
         logIn("nightshift", PASSWORD);
         assertThat(browser.get("/").body()).endsWith("may look");
-        assertThat(act().body()).contains("Nothing was sent").doesNotContain(REACHED);
+        Answer refused = act();
+        assertThat(refused.body()).contains("Nothing was sent").doesNotContain(REACHED);
+        assertThat(refused.status()).as("a refusal, not a command that may be on the log").isEqualTo(409);
 
         verdict = new Proof.Proven(Role.ADMINISTRATE);
         pass(Sessions.RETRY_AFTER);
