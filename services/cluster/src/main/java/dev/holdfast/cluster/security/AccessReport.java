@@ -23,10 +23,13 @@ import java.util.stream.Stream;
  * @param renews whether it does that by itself
  * @param authorityEnd of the newest authority that it trusts
  * @param authorities how many it trusts
+ * @param clusterId of the node that said it; empty if it named none, as older releases do
  */
 public record AccessReport(
         long version, Instant end, Instant overdue, boolean renews, Instant authorityEnd, int authorities,
-        boolean encryptedCopies) {
+        boolean encryptedCopies, String clusterId) {
+
+    private static final int CLUSTER_FIELD = 7;
 
     public static AccessReport of(NodeConfig config, NodeSecrets secrets) throws IOException {
         AccessList list = secrets.accessList();
@@ -40,7 +43,7 @@ public record AccessReport(
         List<X509Certificate> trusted = Authority.certificates(secrets.authority());
         return new AccessReport(
                 list.version(), Collections.min(ends), Collections.min(overdue), Files.exists(secrets.issuer()),
-                trusted.getLast().getNotAfter().toInstant(), trusted.size(), list.encryptedCopies());
+                trusted.getLast().getNotAfter().toInstant(), trusted.size(), list.encryptedCopies(), config.cluster().clusterId());
     }
 
     /** Empty if the line is none. Later releases may add fields. */
@@ -49,14 +52,20 @@ public record AccessReport(
         try {
             return Optional.of(new AccessReport(
                     Long.parseLong(fields[0]), Instant.parse(fields[1]), Instant.parse(fields[2]), Boolean.parseBoolean(fields[3]),
-                    Instant.parse(fields[4]), Integer.parseInt(fields[5]), Boolean.parseBoolean(fields[6])));
+                    Instant.parse(fields[4]), Integer.parseInt(fields[5]), Boolean.parseBoolean(fields[6]),
+                    fields.length > CLUSTER_FIELD ? fields[CLUSTER_FIELD] : ""));
         } catch (NumberFormatException | DateTimeException | IndexOutOfBoundsException foreign) {
             return Optional.empty();
         }
     }
 
+    /** False if it came from a node of another cluster, which may have taken the address. */
+    public boolean mayBeOf(String cluster) {
+        return clusterId.isEmpty() || clusterId.equals(cluster);
+    }
+
     public String line() {
-        return Stream.of(version, end, overdue, renews, authorityEnd, authorities, encryptedCopies)
+        return Stream.of(version, end, overdue, renews, authorityEnd, authorities, encryptedCopies, clusterId)
                 .map(String::valueOf)
                 .collect(Collectors.joining("\t", "", "\n"));
     }

@@ -2,6 +2,7 @@ package dev.holdfast.console.live;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -53,7 +55,7 @@ final class SideReader implements Runnable {
     private void round(LogFold.Snapshot snapshot) throws InterruptedException {
         try {
             List<Finding> findings = askNodes(withAddedNodes(snapshot.state().settings()));
-            // These answers name no cluster. They count only if this one was at its addresses before and after.
+            // Older releases name no cluster. So answers count only if this one was at its addresses before and after.
             if (awaitHeartbeat()) {
                 state.report(findings);
             }
@@ -80,11 +82,19 @@ final class SideReader implements Runnable {
     }
 
     private static List<Finding> askNodes(ClusterConfig config) {
-        CompletableFuture<List<Finding>> certificates = CompletableFuture.supplyAsync(
-                () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()),
-                Thread::startVirtualThread);
+        CompletableFuture<Map<String, AccessReport>> reports =
+                CompletableFuture.supplyAsync(() -> AccessReports.of(config, config.nodes()), Thread::startVirtualThread);
         List<SlowDisk> disks = SlowDisks.of(config);
-        return Stream.concat(disks.stream().map(SlowDisk::finding), certificates.join().stream())
+        return findings(config.clusterId(), disks, reports.join(), Instant.now());
+    }
+
+    /** Leaves out what a node of another cluster has answered at the address of one of ours. */
+    static List<Finding> findings(String clusterId, List<SlowDisk> disks, Map<String, AccessReport> reports, Instant now) {
+        Map<String, AccessReport> own = new TreeMap<>(reports);
+        own.values().removeIf(report -> !report.mayBeOf(clusterId));
+        return Stream.concat(
+                        disks.stream().filter(disk -> disk.mayBeOf(clusterId)).map(SlowDisk::finding),
+                        AccessReports.findings(own, now).stream())
                 .toList();
     }
 

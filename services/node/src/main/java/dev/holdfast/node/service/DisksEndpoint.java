@@ -1,5 +1,7 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.node.disk.NodeDisks;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.MediaType;
@@ -12,13 +14,15 @@ import io.micronaut.http.annotation.Get;
 final class DisksEndpoint {
 
     private final NodeDisks disks;
+    private final NodeConfig config;
 
-    DisksEndpoint(NodeDisks disks) {
+    DisksEndpoint(NodeDisks disks, NodeConfig config) {
         this.disks = disks;
+        this.config = config;
     }
 
     @Get(produces = MediaType.TEXT_PLAIN)
     String disks() {
-        return disks.text();
+        return SlowDisk.served(disks.text(), config.cluster().clusterId());
     }
 }

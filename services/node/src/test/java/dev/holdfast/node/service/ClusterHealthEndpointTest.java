@@ -66,7 +66,7 @@ class ClusterHealthEndpointTest {
     @Test
     void itNamesItsOwnDiskThatHangs() {
         Duration hangs = Duration.ofSeconds(40);
-        List<SlowDisk> slow = List.of(new SlowDisk("b", "/data/b/kafka", hangs, hangs));
+        List<SlowDisk> slow = List.of(new SlowDisk("b", "/data/b/kafka", hangs, hangs, ""));
 
         assertThat(ClusterHealthEndpoint.health(state, Duration.ofMillis(9_600), NOTHING, List.of(), slow).headline())
                 .isEqualTo("NOT WELL: Node b: the disk of /data/b/kafka has not answered for 40 s.");
