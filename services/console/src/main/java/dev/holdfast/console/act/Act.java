@@ -1,7 +1,6 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.core.alert.Subject.Kind;
-import dev.holdfast.messaging.security.Role;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,15 +47,6 @@ enum Act {
 
     boolean appliesTo(Kind subject) {
         return subjects.contains(subject);
-    }
-
-    /** The same as the voters ask for at their request port. */
-    Role role() {
-        return this == ACCEPT_LOSS || this == CONFIRM_OFF ? Role.ADMINISTRATE : Role.OPERATE;
-    }
-
-    boolean isOpenTo(Role visitor) {
-        return visitor.compareTo(role()) >= 0;
     }
 
     /** Whether it interrupts a service or can lose data. */

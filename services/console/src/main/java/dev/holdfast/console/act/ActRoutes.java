@@ -105,14 +105,14 @@ final class ActRoutes {
 
     /** What is shown in the place of a question, and of sending its form. */
     private Optional<Response> obstacle(Intent intent, String id, Visitor visitor, Reading reading) {
-        if (!intent.act().isOpenTo(visitor.role())) {
+        if (!intent.isOpenTo(visitor.role())) {
             return Optional.of(notSent(
                     FORBIDDEN,
                     intent,
                     visitor,
                     "You may not do this",
                     "You have the role " + visitor.role() + ", but this needs the role "
-                            + intent.act().role() + ".",
+                            + intent.role() + ".",
                     ""));
         }
         if (outbox.isTaken(id) || new Answers(intent, id, reading).isAnswered()) {

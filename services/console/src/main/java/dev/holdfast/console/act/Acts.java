@@ -100,8 +100,8 @@ public final class Acts {
     }
 
     private List<Button> buttons(Reading reading, Visitor visitor, Subject subject, Stream<Act> acts) {
-        return acts.filter(act -> act.isOpenTo(visitor.role()) && Offers.isCurrent(reading))
-                .map(act -> new Intent(act, subject))
+        return acts.map(act -> new Intent(act, subject))
+                .filter(intent -> intent.isOpenTo(visitor.role()) && Offers.isCurrent(reading))
                 .filter(intent -> Offers.fits(intent, reading.overview().state(), names.of(visitor)))
                 .map(Intent::button)
                 .toList();

@@ -3,6 +3,7 @@ package dev.holdfast.console.act;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.core.alert.Subject;
+import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;
 import java.util.regex.Pattern;
 
@@ -37,6 +38,14 @@ record Intent(Act act, Subject subject) {
     /** Empty unless it is about a node. */
     String node() {
         return subject.kind() == Subject.Kind.NODE ? name() : "";
+    }
+
+    Role role() {
+        return Role.neededFor(Form.request(this, null, null));
+    }
+
+    boolean isOpenTo(Role visitor) {
+        return visitor.compareTo(role()) >= 0;
     }
 
     Button button() {

@@ -5,7 +5,6 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.messaging.security.Role;
 import java.util.Optional;
-import java.util.Set;
 
 /** Who asks, as was proven, and what they may ask for. */
 sealed interface Requester {
@@ -42,19 +41,9 @@ sealed interface Requester {
     /** Known by a password. */
     record User(String name, Role role) implements Requester {
 
-        /** What is not named here takes an administrator, also what later releases add. */
-        private static final Set<Class<? extends OperatorCommand.Request>> OPERATING = Set.of(
-                OperatorCommand.RequestStart.class, OperatorCommand.RequestStop.class, OperatorCommand.RequestDisable.class,
-                OperatorCommand.Switchover.class, OperatorCommand.ClearGuest.class, OperatorCommand.RequestReplication.class,
-                OperatorCommand.ResumeReplication.class, OperatorCommand.DrillGuest.class, OperatorCommand.DrainNode.class,
-                OperatorCommand.ShutdownNode.class, OperatorCommand.BeginMaintenance.class, OperatorCommand.EndMaintenance.class,
-                OperatorCommand.ClaimTrouble.class, OperatorCommand.ReleaseTrouble.class, OperatorCommand.TestAlert.class,
-                OperatorCommand.SilenceAlerts.class);
-
         @Override
         public Optional<String> refusal(Optional<Record> body) {
-            boolean operates = requestOf(body).filter(request -> OPERATING.contains(request.getClass())).isPresent();
-            Role needed = operates ? Role.OPERATE : Role.ADMINISTRATE;
+            Role needed = requestOf(body).map(Role::neededFor).orElse(Role.ADMINISTRATE);
             return role.compareTo(needed) >= 0
                     ? Optional.empty()
                     : Optional.of(name + " has the role " + role + ", but this needs the role " + needed);
