@@ -1,5 +1,5 @@
 @import dev.holdfast.console.history.OutageList
-@import dev.holdfast.console.history.Times
+@import dev.holdfast.console.page.Times
 @import dev.holdfast.console.http.Link
 @param OutageList outages
 @if(!outages.rows().isEmpty())

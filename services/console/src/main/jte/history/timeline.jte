@@ -1,7 +1,8 @@
 @import dev.holdfast.console.history.Bars
 @import dev.holdfast.console.history.Range
 @import dev.holdfast.console.history.Timeline
-@import dev.holdfast.console.history.Times
+@import dev.holdfast.console.history.Axis
+@import dev.holdfast.console.page.Times
 @import dev.holdfast.console.http.Link
 @param Timeline timeline
 !{var scope = timeline.scope();}
@@ -9,7 +10,7 @@
 <div class="head">
 <h2 id="timeline-h">Timeline
 @if(timeline.from() != null)
-<span class="sub">${Times.full(timeline.from())} to ${Times.ofDay(timeline.to())}</span>
+<span class="sub">${Times.full(timeline.from())} to ${Times.time(timeline.to())}</span>
 @endif
 </h2>
 <p class="ranges">
@@ -28,7 +29,7 @@
 @if(!timeline.lanes().isEmpty())
 <div class="lanes${timeline.note().isEmpty() ? "" : " lanes-old"}">
 <div class="lane axis"><div></div><svg aria-hidden="true">
-@for(var tick : Times.ticks(timeline.from(), timeline.to()))
+@for(var tick : Axis.ticks(timeline.from(), timeline.to()))
 <svg x="${Bars.x(timeline, tick.at())}"><path d="M0.5 2V16"></path><text x="4" y="12">${tick.label()}</text></svg>
 @endfor
 </svg></div>

@@ -4,6 +4,7 @@ import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Kind;
 import dev.holdfast.audit.timeline.Lanes.Lane;
 import dev.holdfast.audit.timeline.Lanes.Span;
+import dev.holdfast.console.page.Times;
 import dev.holdfast.view.output.Secrets;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +109,7 @@ public final class Bars {
     }
 
     private static String inWords(Lane lane, Span span) {
-        return says(lane, span) + " from " + Times.ofDay(span.from()) + " to " + Times.ofDay(span.to());
+        return says(lane, span) + " from " + Times.time(span.from()) + " to " + Times.time(span.to());
     }
 
     private static String says(Lane lane, Span span) {

@@ -8,6 +8,7 @@ import dev.holdfast.console.history.OutageList.Row;
 import dev.holdfast.console.http.Route;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
+import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.GrowingJournal;

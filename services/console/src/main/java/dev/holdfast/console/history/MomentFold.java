@@ -4,6 +4,7 @@ import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.live.Reading;
+import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.message.OperatorCommand;

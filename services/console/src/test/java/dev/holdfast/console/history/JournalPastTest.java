@@ -9,6 +9,7 @@ import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Kind;
 import dev.holdfast.audit.timeline.Lanes.Lane;
 import dev.holdfast.console.http.Templates;
+import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.simulator.journal.SimulatedJournal;
 import dev.holdfast.simulator.scenario.Action;

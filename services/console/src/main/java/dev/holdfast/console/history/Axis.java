@@ -1,32 +1,20 @@
 package dev.holdfast.console.history;
 
+import dev.holdfast.console.page.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
-/** Times for people, in the zone of the console's machine. */
-public final class Times {
+/** The time axis of the timeline and the slider, in the zone of the console's machine. */
+public final class Axis {
 
-    private static final DateTimeFormatter FULL = DateTimeFormatter.ofPattern("d MMM yyyy HH:mm:ss", Locale.ENGLISH);
-    private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("HH:mm");
     private static final List<Integer> STEP_SECONDS =
             List.of(1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400);
     private static final int MOST_TICKS = 6;
 
-    private Times() {}
-
-    public static String full(Instant at) {
-        return FULL.format(at.atZone(ZoneId.systemDefault()));
-    }
-
-    public static String ofDay(Instant at) {
-        return SECOND.format(at.atZone(ZoneId.systemDefault()));
-    }
+    private Axis() {}
 
     /** How far the zone is ahead of UTC then, in seconds. */
     public static int offset(Instant at) {
@@ -47,7 +35,7 @@ public final class Times {
         List<Tick> ticks = new ArrayList<>();
         for (long second = first; second <= to.getEpochSecond() - seconds / 12; second += step) {
             Instant at = Instant.ofEpochSecond(second);
-            ticks.add(new Tick(at, (step < 60 ? SECOND : MINUTE).format(at.atZone(ZoneId.systemDefault()))));
+            ticks.add(new Tick(at, step < 60 ? Times.time(at) : Times.minute(at)));
         }
         return ticks;
     }
