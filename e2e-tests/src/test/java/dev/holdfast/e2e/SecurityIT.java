@@ -265,6 +265,19 @@ class SecurityIT {
                 .as("lapses of nodes that were not stopped").isEmpty();
     }
 
+    /** StalledClusterIT does so on a busy machine. */
+    @Test
+    @Order(6)
+    void allHandshakesAtOnceCostNoLease() {
+        cluster.awaitCalm();
+        long epoch = cluster.epoch();
+        int lapses = cluster.events(NodeLapsed.class).size();
+        cluster.stallAll();
+        cluster.awaitCalm();
+        assertThat(cluster.events(NodeLapsed.class)).hasSize(lapses);
+        assertThat(cluster.epoch()).isEqualTo(epoch);
+    }
+
     @Test
     @Order(6)
     void anExpiredCertificateIsRefusedWithItsSubjectAndDate() throws Exception {
@@ -385,7 +398,6 @@ class SecurityIT {
 
     @Test
     @Order(10)
-    @Tag("bench")
     void theConsoleShowsNothingWithoutALoginAndActsUnderTheProvenName() throws Exception {
         Browser.orSkip();
         String password = Files.readString(secrets.passwordOf(PERSON)).strip();

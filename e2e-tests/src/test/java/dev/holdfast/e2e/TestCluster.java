@@ -30,9 +30,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -220,9 +218,6 @@ final class TestCluster implements AutoCloseable {
     private static TestCluster withDatabase(TestCluster test, Duration interval, RestartPolicy restart) {
         try {
             test.bringUp();
-            if (test.machines.config().secure()) {
-                test.awaitSteadyNodes();
-            }
             test.decidedBefore = test.decided().mapToLong(Decision::sequence).max().orElse(0);
             test.declareDatabase(interval, restart);
             test.awaitAnswering();
@@ -325,6 +320,14 @@ final class TestCluster implements AutoCloseable {
     void signal(NodeProcess process, String signal) {
         log(signal + " to " + process);
         LocalMachines.signal(process, signal);
+    }
+
+    /** The services of all nodes stand still for longer than a request may take, so every client connects anew at once. */
+    void stallAll() {
+        log("stall all nodes");
+        machines.config().nodes().forEach(node -> machines.signalServices(node, "STOP"));
+        Waiting.pause(Duration.ofSeconds(2));
+        machines.config().nodes().forEach(node -> machines.signalServices(node, "CONT"));
     }
 
     Operator.Answer ask(OperatorCommand.Request request) {
@@ -468,23 +471,6 @@ final class TestCluster implements AutoCloseable {
         awaitCalmNodes();
         awaitAnswering();
         awaitReplicated();
-    }
-
-    /**
-     * A story that counts starts and lapses begins after the cluster's own start. Three cold nodes with TLS can take both cores
-     * while the log's leaders move to the controller, and lose their leases over it.
-     */
-    private void awaitSteadyNodes() {
-        await("no node begins anew for longer than a lease", Duration.ofMinutes(3), () -> {
-            Optional<List<Incarnation>> before = calmIncarnations();
-            Waiting.pause(Timing.DEFAULT.leaseAndWd());
-            return before.isPresent() && before.equals(calmIncarnations());
-        });
-    }
-
-    private Optional<List<Incarnation>> calmIncarnations() {
-        awaitCalmNodes();
-        return state().map(state -> machines.config().nodes().stream().map(node -> state.node(node).incarnation()).toList());
     }
 
     private void awaitCalmNodes() {

@@ -51,7 +51,11 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
 
     /** What producers, consumers, admin clients and streams have in common. */
     public Map<String, Object> common(String use) {
-        Map<String, Object> settings = new HashMap<>(credentials.settings());
+        Map<String, Object> settings = new HashMap<>();
+        settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 500);
+        settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 1000);
+        // With TLS a connection is given longer.
+        settings.putAll(credentials.settings());
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId + "-" + use);
         settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
@@ -59,8 +63,6 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, RETRY_BACKOFF_MAX_MS);
         settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, RECONNECT_BACKOFF_MS);
         settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, RECONNECT_BACKOFF_MAX_MS);
-        settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 500);
-        settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 1000);
         settings.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, 5000);
         return settings;
     }

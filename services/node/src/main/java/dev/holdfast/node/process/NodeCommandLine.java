@@ -67,6 +67,9 @@ public record NodeCommandLine(JavaProgram program, NodeFolder folder, Optional<P
             // A peer may move. By default Java remembers its old address for 30 s.
             arguments.add("-Dsun.net.inetaddr.ttl=2");
         }
+        // A ticket resumes one TLS session, at a quarter of a whole handshake's cost. With Java's one ticket for each connection, most
+        // clients of a service find none left when all of them connect at once.
+        arguments.add("-Djdk.tls.server.newSessionTicketCount=3");
         if (!services.isEmpty()) {
             arguments.add("-D" + NodeMain.PROCESS + "=" + String.join("-", services));
         }
