@@ -79,7 +79,7 @@ final class SitesFile {
         } catch (MarkedYamlEngineException broken) {
             throw Failure.badInput(file + ", line "
                     + broken.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1) + " is not YAML: "
-                    + broken.getProblem() + ". Indent with spaces. " + EXAMPLE);
+                    + broken.getProblem() + ". Indent with spaces, and replace no-break spaces. " + EXAMPLE);
         } catch (YamlEngineException broken) {
             throw Failure.badInput(file
                     + (broken.getCause() instanceof CharacterCodingException

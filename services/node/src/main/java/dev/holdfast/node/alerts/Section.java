@@ -58,7 +58,8 @@ final class Section {
             return new Section("", root, List.of(known));
         } catch (MarkedYamlEngineException broken) {
             throw new UnusableReceivers(at(broken.getProblemMark())
-                    + "this is not YAML. Check the indentation, and put passwords and URLs in single quotes");
+                    + "this is not YAML. Replace tabs and no-break spaces, check the indentation, "
+                    + "and put passwords and URLs in single quotes");
         } catch (YamlEngineException | StackOverflowError broken) {
             throw new UnusableReceivers("it is not YAML. Save it as UTF-8 text, like infra/examples/alerts.yaml");
         }
