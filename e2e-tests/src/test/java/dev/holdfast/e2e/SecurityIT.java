@@ -418,8 +418,7 @@ class SecurityIT {
 
             assertThat(page.fetch("/act", "method: 'POST', body: new URLSearchParams('do=stop&why=x&guest=" + cluster.database() + "')"))
                     .startsWith("403");
-            page.tab().open(console.url("/act?do=silence"));
-            page.choose("input[name=choice]");
+            page.tab().open(console.url("/act?do=claim&guest=" + cluster.database()));
             page.fill("#act-why", "from the console");
             page.use("#act button");
             page.await("#answer:not(:has(~ progress))");
@@ -428,7 +427,7 @@ class SecurityIT {
             page.use("#logout button");
             page.await("#password");
             assertThat(page.fetch("/stream", "")).startsWith("401");
-            assertThat(page.fetch("/", "")).contains("Log in").doesNotContain(cluster.database());
+            assertThat(page.fetch("/", "")).startsWith("401").doesNotContain(cluster.database());
         }
     }
 

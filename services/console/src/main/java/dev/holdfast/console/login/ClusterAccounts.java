@@ -41,10 +41,7 @@ public final class ClusterAccounts implements Accounts {
     private static final Map<String, Role> SHARED =
             Map.of(ClusterSecrets.AUDITOR, Role.LOOK, ClusterSecrets.OPERATOR, Role.ADMINISTRATE);
     private static final int ANSWER_WITHIN_MS = 30_000;
-    /**
-     * Kafka counts TLS and SCRAM as part of a connection's setup, and drops a connection that is not set up in time. Our other
-     * clients allow a second at most, which a busy host may never meet. The limit doubles with each try.
-     */
+    /** No lease depends on a login, so it waits longer for a busy broker than other clients do. */
     private static final Map<String, Object> PATIENT = Map.of(
             CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 3_000,
             CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 12_000,

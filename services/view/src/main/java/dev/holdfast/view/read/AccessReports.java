@@ -31,6 +31,7 @@ public final class AccessReports {
         try (NodeHttp http = new NodeHttp(); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             nodes.forEach(node -> threads.execute(() -> http.get(config.addressOf(node), "/access")
                     .flatMap(answer -> AccessReport.parse(answer.text()))
+                    .filter(report -> report.mayBeOf(config.clusterId()))
                     .ifPresent(report -> reports.put(node, report))));
         }
         return reports;

@@ -25,7 +25,10 @@ public final class SlowDisks {
                             .map(answer -> SlowDisk.among(node, answer.text(), limit))
                             .orElse(List.of()))
                     .toList();
-            return threads.invokeAll(questions).stream().flatMap(answer -> answer.resultNow().stream()).toList();
+            return threads.invokeAll(questions).stream()
+                    .flatMap(answer -> answer.resultNow().stream())
+                    .filter(disk -> disk.mayBeOf(config.clusterId()))
+                    .toList();
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted");
