@@ -105,12 +105,16 @@ class ConsoleActsIT {
         assertThat(logged("the ward is closed").request()).isEqualTo(new OperatorCommand.RequestStop(GUEST));
         assertThat(logged("the ward is open").request()).isEqualTo(new OperatorCommand.RequestStart(GUEST));
         assertThat(cluster.events(GuestRequested.class))
-                .endsWith(new GuestRequested(GUEST, RequestedState.STOPPED), new GuestRequested(GUEST, RequestedState.STARTED));
+                .endsWith(
+                        new GuestRequested(GUEST, RequestedState.STOPPED),
+                        new GuestRequested(GUEST, RequestedState.STARTED));
 
         String question = ask(page, GUEST_PAGE, "accept-loss");
         assertThat(page.text(".act .notice.bad")).contains("This cannot be undone");
         assertThat(send(page, "no time to wait")).contains("Accepted", "newest data is accepted");
-        assertThat(question).contains("starts on node " + promotedAsSeen("no time to wait", owner).node());
+        assertThat(question)
+                .contains("starts on node "
+                        + promotedAsSeen("no time to wait", owner).node());
 
         ConsolePage forgotten = new ConsolePage(browser.newTab());
         askWhetherOff(forgotten, owner);
@@ -132,9 +136,13 @@ class ConsoleActsIT {
         cluster.holdfast(ExitCode.OK, "guest", "stop", GUEST);
         stopNodeAfterGuest(owner);
         cluster.holdfast(ExitCode.OK, "guest", "start", GUEST);
-        cluster.await("the guest waits", CHECK, () -> cluster.guest()
-                .filter(guest -> guest.waiting() != null && guest.waiting().reason().contains("accept the loss"))
-                .isPresent());
+        cluster.await(
+                "the guest waits",
+                CHECK,
+                () -> cluster.guest()
+                        .filter(guest -> guest.waiting() != null
+                                && guest.waiting().reason().contains("accept the loss"))
+                        .isPresent());
 
         cluster.holdfast(ExitCode.OK, "guest", "accept-loss", GUEST, "--who", WHO, "--why", "typed: no time");
         promotedAsSeen("typed: no time", owner);
@@ -165,9 +173,13 @@ class ConsoleActsIT {
     }
 
     private void stopNodeAfterGuest(String node) {
-        cluster.await("the guest has stopped", CHECK, () -> cluster.guest()
-                .filter(guest -> guest.phase() instanceof GuestPhase.Idle && guest.runners().isEmpty())
-                .isPresent());
+        cluster.await(
+                "the guest has stopped",
+                CHECK,
+                () -> cluster.guest()
+                        .filter(guest -> guest.phase() instanceof GuestPhase.Idle
+                                && guest.runners().isEmpty())
+                        .isPresent());
         cluster.holdfast(ExitCode.OK, "node", "stop", node);
         cluster.awaitLiveness(node, Liveness.STOPPED);
     }
@@ -177,7 +189,8 @@ class ConsoleActsIT {
         OperatorCommand command = logged(why);
         PromoteReplica promoted = cluster.events(PromoteReplica.class).getLast();
         assertThat(command.request()).isEqualTo(new OperatorCommand.AcceptLoss(GUEST));
-        assertThat(command.seen().guest().snapshot()).isEqualTo(promoted.minimum().id());
+        assertThat(command.seen().guest().snapshot())
+                .isEqualTo(promoted.minimum().id());
         assertThat(cluster.events(LossAccepted.class)).contains(new LossAccepted(GUEST));
         return promoted;
     }
@@ -186,7 +199,8 @@ class ConsoleActsIT {
         OperatorCommand command = logged(why);
         assertThat(command.request()).isEqualTo(new OperatorCommand.ConfirmOff(node));
         assertThat(cluster.events(NodeFenced.class))
-                .contains(new NodeFenced(node, command.seen().node().incarnation(), WHO + " confirms that the power is off"));
+                .contains(new NodeFenced(
+                        node, command.seen().node().incarnation(), WHO + " confirms that the power is off"));
     }
 
     /** The one command on the log with that reason. */

@@ -111,8 +111,7 @@ final class ActRoutes {
                     intent,
                     visitor,
                     "You may not do this",
-                    "You have the role " + visitor.role() + ", but this needs the role "
-                            + intent.role() + ".",
+                    "You have the role " + visitor.role() + ", but this needs the role " + intent.role() + ".",
                     ""));
         }
         if (outbox.isTaken(id) || new Answers(intent, id, reading).isAnswered()) {

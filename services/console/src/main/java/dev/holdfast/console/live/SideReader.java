@@ -82,14 +82,15 @@ final class SideReader implements Runnable {
     }
 
     private static List<Finding> askNodes(ClusterConfig config) {
-        CompletableFuture<Map<String, AccessReport>> reports =
-                CompletableFuture.supplyAsync(() -> AccessReports.of(config, config.nodes()), Thread::startVirtualThread);
+        CompletableFuture<Map<String, AccessReport>> reports = CompletableFuture.supplyAsync(
+                () -> AccessReports.of(config, config.nodes()), Thread::startVirtualThread);
         List<SlowDisk> disks = SlowDisks.of(config);
         return findings(config.clusterId(), disks, reports.join(), Instant.now());
     }
 
     /** Leaves out what a node of another cluster has answered at the address of one of ours. */
-    static List<Finding> findings(String clusterId, List<SlowDisk> disks, Map<String, AccessReport> reports, Instant now) {
+    static List<Finding> findings(
+            String clusterId, List<SlowDisk> disks, Map<String, AccessReport> reports, Instant now) {
         Map<String, AccessReport> own = new TreeMap<>(reports);
         own.values().removeIf(report -> !report.mayBeOf(clusterId));
         return Stream.concat(

@@ -64,8 +64,10 @@ public final class ClusterAccounts implements Accounts {
             return new Proof.Refused();
         }
         try (ClusterAccess access = connect(name, password)) {
-            if (!clusterIdSeenBy(access.cluster(), name, password).equals(access.cluster().clusterId())) {
-                return new Proof.NoAnswer("Another cluster answers at these addresses, so the password cannot be checked.");
+            if (!clusterIdSeenBy(access.cluster(), name, password)
+                    .equals(access.cluster().clusterId())) {
+                return new Proof.NoAnswer(
+                        "Another cluster answers at these addresses, so the password cannot be checked.");
             }
             return SHARED.containsKey(name)
                     ? new Proof.Proven(SHARED.get(name))

@@ -127,7 +127,8 @@ class HistoryRoutesTest {
     void thePageThatADrillFilesShowsNoSecret() throws Exception {
         try (JournalSource source = cluster.source()) {
             History history = source.history(note -> {});
-            Path page = ReceiptFiles.file(folder.resolve("drills"), history.receipts().getLast(), RecordedCluster.NAME, history);
+            Path page = ReceiptFiles.file(
+                    folder.resolve("drills"), history.receipts().getLast(), RecordedCluster.NAME, history);
 
             assertThat(Files.readString(page)).contains("bad licence (masked)").doesNotContain(SECRET);
         }

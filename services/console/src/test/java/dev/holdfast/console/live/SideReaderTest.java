@@ -20,7 +20,9 @@ class SideReaderTest {
     @Test
     void aSlowDiskCountsUnlessItsNodeNamesAnotherCluster() {
         List<SlowDisk> disks = Stream.of(
-                        slow("a", SlowDisk.served(HUNG, "east")), slow("b", SlowDisk.served(HUNG, "west")), slow("c", HUNG))
+                        slow("a", SlowDisk.served(HUNG, "east")),
+                        slow("b", SlowDisk.served(HUNG, "west")),
+                        slow("c", HUNG))
                 .flatMap(List::stream)
                 .toList();
 
@@ -33,7 +35,12 @@ class SideReaderTest {
     void anExpiredCertificateCountsUnlessItsNodeNamesAnotherCluster() {
         String older = "1\t2026-02-01T00:00:00Z\t2026-01-01T00:00:00Z\ttrue\t2036-01-01T00:00:00Z\t1\ttrue\n";
         Map<String, AccessReport> reports = Map.of(
-                "a", expired("east"), "b", expired("west"), "c", AccessReport.parse(older).orElseThrow());
+                "a",
+                expired("east"),
+                "b",
+                expired("west"),
+                "c",
+                AccessReport.parse(older).orElseThrow());
 
         assertThat(SideReader.findings("east", List.of(), reports, NOW))
                 .extracting(Finding::subject)

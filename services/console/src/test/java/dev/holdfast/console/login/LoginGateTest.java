@@ -236,7 +236,9 @@ class LoginGateTest {
         assertThat(browser.get("/").body()).endsWith("may look");
         Answer refused = act();
         assertThat(refused.body()).contains("Nothing was sent").doesNotContain(REACHED);
-        assertThat(refused.status()).as("a refusal, not a command that may be on the log").isEqualTo(409);
+        assertThat(refused.status())
+                .as("a refusal, not a command that may be on the log")
+                .isEqualTo(409);
 
         verdict = new Proof.Proven(Role.ADMINISTRATE);
         pass(Sessions.RETRY_AFTER);

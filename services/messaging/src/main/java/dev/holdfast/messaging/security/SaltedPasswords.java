@@ -27,7 +27,8 @@ final class SaltedPasswords {
 
     /** The kept value, or else a new one. No lock is held while it is derived. */
     Salted of(ScramFormatter formatter, String password, byte[] salt, int iterations) throws InvalidKeyException {
-        Key key = new Key(Sha256.hex(ScramFormatter.normalize(password)), HexFormat.of().formatHex(salt), iterations);
+        Key key = new Key(
+                Sha256.hex(ScramFormatter.normalize(password)), HexFormat.of().formatHex(salt), iterations);
         byte[] kept = kept(key);
         return new Salted(key, kept != null ? kept : formatter.saltedPassword(password, salt, iterations));
     }

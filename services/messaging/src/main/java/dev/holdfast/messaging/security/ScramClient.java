@@ -75,24 +75,29 @@ final class ScramClient implements SaslClient {
         }
         NameCallback user = ask(new NameCallback("user"));
         ClientFirstMessage greeting = new ClientFirstMessage(
-                ScramFormatter.saslName(user.getName()), formatter.secureRandomString(), ask(new ScramExtensionsCallback()).extensions());
+                ScramFormatter.saslName(user.getName()),
+                formatter.secureRandomString(),
+                ask(new ScramExtensionsCallback()).extensions());
         state = new State.Greeted(greeting);
         return greeting.toBytes();
     }
 
-    private byte[] prove(ClientFirstMessage greeting, ServerFirstMessage offer) throws SaslException, InvalidKeyException {
+    private byte[] prove(ClientFirstMessage greeting, ServerFirstMessage offer)
+            throws SaslException, InvalidKeyException {
         if (!offer.nonce().startsWith(greeting.nonce())) {
             throw new SaslException("the broker's SCRAM nonce belongs to another login");
         }
         if (offer.iterations() < MECHANISM.minIterations()) {
-            throw new SaslException(
-                    "the broker asks for " + offer.iterations() + " SCRAM iterations; the minimum is " + MECHANISM.minIterations());
+            throw new SaslException("the broker asks for " + offer.iterations() + " SCRAM iterations; the minimum is "
+                    + MECHANISM.minIterations());
         }
-        String password = new String(ask(new PasswordCallback("password", false)).getPassword());
+        String password =
+                new String(ask(new PasswordCallback("password", false)).getPassword());
         Salted salted = passwords.of(formatter, password, offer.salt(), offer.iterations());
         ClientFinalMessage answer = new ClientFinalMessage(ScramFormatter.toBytes(greeting.gs2Header()), offer.nonce());
         answer.proof(formatter.clientProof(salted.value(), greeting, offer, answer));
-        state = new State.Proved(salted, formatter.serverSignature(formatter.serverKey(salted.value()), greeting, offer, answer));
+        state = new State.Proved(
+                salted, formatter.serverSignature(formatter.serverKey(salted.value()), greeting, offer, answer));
         return answer.toBytes();
     }
 

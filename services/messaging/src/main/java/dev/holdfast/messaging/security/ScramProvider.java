@@ -42,7 +42,12 @@ final class ScramProvider extends Provider {
 
         @Override
         public SaslClient createSaslClient(
-                String[] mechanisms, String authorizationId, String protocol, String server, Map<String, ?> settings, CallbackHandler login)
+                String[] mechanisms,
+                String authorizationId,
+                String protocol,
+                String server,
+                Map<String, ?> settings,
+                CallbackHandler login)
                 throws SaslException {
             if (!Arrays.asList(mechanisms).contains(MECHANISM)) {
                 return null;

@@ -114,7 +114,8 @@ class ScramClientTest {
         SaslClient client = client(PASSWORD);
         client.evaluateChallenge(NOTHING);
 
-        assertThatThrownBy(() -> client.evaluateChallenge(offer(other, ITERATIONS))).hasMessageContaining("another login");
+        assertThatThrownBy(() -> client.evaluateChallenge(offer(other, ITERATIONS)))
+                .hasMessageContaining("another login");
     }
 
     @Test
@@ -139,8 +140,10 @@ class ScramClientTest {
         SaslClientCallbackHandler login = new SaslClientCallbackHandler();
         login.configure(Map.of(), SHA_512.mechanismName(), List.of());
 
-        Credentials.NameAndPassword.typed(USER, PASSWORD, Path.of("authority.pem")).settings();
-        SaslClient client = Sasl.createSaslClient(new String[] {SHA_512.mechanismName()}, USER, "kafka", "a.holdfast", Map.of(), login);
+        Credentials.NameAndPassword.typed(USER, PASSWORD, Path.of("authority.pem"))
+                .settings();
+        SaslClient client = Sasl.createSaslClient(
+                new String[] {SHA_512.mechanismName()}, USER, "kafka", "a.holdfast", Map.of(), login);
 
         assertThat(client).isInstanceOf(ScramClient.class);
         Subject.callAs(subject, () -> {

@@ -30,7 +30,8 @@ class NodeHttpTest {
         });
         node.start();
         try (NodeHttp http = new NodeHttp()) {
-            assertThat(http.get("127.0.0.1", node.getAddress().getPort(), "/ready")).contains(new NodeHttp.Answer(503, "starting"));
+            assertThat(http.get("127.0.0.1", node.getAddress().getPort(), "/ready"))
+                    .contains(new NodeHttp.Answer(503, "starting"));
         } finally {
             node.stop(0);
         }
