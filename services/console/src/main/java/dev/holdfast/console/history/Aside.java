@@ -1,5 +1,6 @@
 package dev.holdfast.console.history;
 
+import dev.holdfast.view.output.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -32,7 +33,7 @@ final class Aside<T> {
 
         /** What to say while the value is missing or out of date. */
         String note() {
-            return problem.isEmpty() ? READING : "Cannot read the journal: " + problem;
+            return problem.isEmpty() ? READING : "Cannot read the journal: " + Wording.here(problem);
         }
     }
 
