@@ -1,6 +1,6 @@
 @import dev.holdfast.console.http.Link
 @import dev.holdfast.view.journal.WhyAnswer
-@import dev.holdfast.view.output.Secrets
+@import dev.holdfast.cluster.security.Secrets
 @param WhyAnswer answer
 @param Secrets secrets
 @param boolean isPart

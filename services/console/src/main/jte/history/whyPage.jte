@@ -1,6 +1,6 @@
 @param dev.holdfast.console.page.Frame frame
 @param dev.holdfast.view.journal.WhyAnswer answer
-@param dev.holdfast.view.output.Secrets secrets
+@param dev.holdfast.cluster.security.Secrets secrets
 @template.layout(frame = frame, content = @`
 <section class="panel history-page why-answer">
 <h1>Why: ${answer.explanation().subject()}</h1>

@@ -1,12 +1,19 @@
 @import dev.holdfast.console.page.Address
 @import dev.holdfast.console.page.Frame
 @import dev.holdfast.console.page.Screen
+@import dev.holdfast.view.output.Wording
+@import dev.holdfast.view.read.Notice
+@import java.util.List
 @param Frame frame
 @param Address address
 @param Screen screen
+@param List<Notice> notices
 @template.layout(frame = frame, content = @`
 @template.page.top(screen = screen, address = address)
 $unsafe{screen.html("needs")}
+@for(Notice notice : notices)
+<p class="notice warn" data-notice="${notice.name()}">Note: ${notice.says()}. To do: <code>${Wording.here(notice.advice())}</code></p>
+@endfor
 <div class="columns">
   <section id="guests" aria-labelledby="guests-h">
     <div class="head"><h2 id="guests-h">Guests</h2>@template.page.search(address = address, path = "/guests")</div>

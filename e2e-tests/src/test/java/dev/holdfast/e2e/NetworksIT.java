@@ -89,7 +89,7 @@ class NetworksIT {
         machines.cable(owner, "eth1", true);
         assertThat(guest.awaitAnswer()).isEqualTo(owner);
         holdfast("replay");
-        assertThat(pulled.getAverage()).isLessThan(planned.getMax() + SECONDS_TO_NOTICE);
+        assertThat(pulled.getMax()).isLessThan(planned.getMax() + SECONDS_TO_NOTICE);
     }
 
     @Test

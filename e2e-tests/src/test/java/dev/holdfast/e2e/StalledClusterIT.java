@@ -3,8 +3,10 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.Liveness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,11 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster with access control on a machine whose cores are all busy: after a stall, all its TLS connections are made anew at once. */
+/** A cluster with access control whose log stands still, so that its clients make their TLS connections anew all at once. */
 @Tag("bench")
 class StalledClusterIT {
 
     private static final int STALLS = 3;
+    private static final int PULLS = 3;
 
     private final List<Process> busy = new ArrayList<>();
 
@@ -27,7 +30,7 @@ class StalledClusterIT {
     }
 
     @Test
-    void noLeaseIsLost() throws IOException {
+    void noLeaseIsLostOnABusyMachine() throws IOException {
         try (TestCluster cluster = TestCluster.secured("stalled", Duration.ofSeconds(30))) {
             long epoch = cluster.epoch();
             for (int core = 0; core < Runtime.getRuntime().availableProcessors(); core++) {
@@ -42,6 +45,26 @@ class StalledClusterIT {
             cluster.awaitCalm();
             assertThat(cluster.events(NodeLapsed.class)).isEmpty();
             assertThat(cluster.epoch()).isEqualTo(epoch);
+            cluster.proveSafety();
+        }
+    }
+
+    /** Connections with TLS are given longer, also those to a node that is dead. */
+    @Test
+    void theOthersKeepTheirLeasesWhenTheNodeThatLeadsEverythingFallsSilent() {
+        try (TestCluster cluster = TestCluster.secured("silent-leader", Duration.ofSeconds(30))) {
+            for (int pull = 0; pull < PULLS; pull++) {
+                String leader = new Leaders(cluster).awaitTogether();
+                int lapses = cluster.events(NodeLapsed.class).size();
+                cluster.silenceAndKill(leader);
+                cluster.awaitLiveness(leader, Liveness.FENCED);
+                cluster.healLinks();
+                cluster.start(leader);
+                cluster.awaitCalm();
+                assertThat(cluster.events(NodeLapsed.class).stream().skip(lapses))
+                        .allMatch(lapse -> lapse.node().equals(leader));
+            }
+            assertThat(cluster.events(NodeFenced.class)).hasSize(PULLS);
             cluster.proveSafety();
         }
     }

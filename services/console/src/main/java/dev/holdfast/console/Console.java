@@ -88,7 +88,7 @@ public final class Console implements AutoCloseable {
             JournalPast past = JournalPast.open(first, reading, live);
             console.closing.push(past::close);
             Acts acts = new Acts(first, live);
-            Pages pages = new Pages(first.name(), live, past, acts);
+            Pages pages = new Pages(first, live, past, acts);
             console.serve(
                     first.name(),
                     first.clusterId(),

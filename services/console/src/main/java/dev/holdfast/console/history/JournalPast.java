@@ -2,6 +2,7 @@ package dev.holdfast.console.history;
 
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.console.history.Aside.Known;
 import dev.holdfast.console.history.Follower.Followed;
 import dev.holdfast.console.history.OutageList.Row;
@@ -13,7 +14,6 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.GrowingJournal;
 import dev.holdfast.view.journal.JournalSource;
-import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.holdfast.console.live;
 
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.schemas.TopicCatalogue;
-import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.LastOutages.Outage;

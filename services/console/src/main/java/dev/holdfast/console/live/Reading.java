@@ -1,7 +1,7 @@
 package dev.holdfast.console.live;
 
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.event.Decision;
-import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.Moment;
 import dev.holdfast.console.history.Past;
@@ -12,6 +13,7 @@ import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.Notice;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,7 @@ public final class Pages {
     private static final long PERIOD_MILLIS = 200;
 
     private final String cluster;
+    private final List<Notice> notices;
     private final Readings readings;
     private final Past past;
     private final Acts acts;
@@ -34,8 +37,9 @@ public final class Pages {
     /** All that a screen depends on beside the cluster. Without access control only the token tells people apart. */
     private record View(Address address, String name, Role role, String token) {}
 
-    public Pages(String cluster, Readings readings, Past past, Acts acts) {
-        this.cluster = cluster;
+    public Pages(ClusterConfig cluster, Readings readings, Past past, Acts acts) {
+        this.cluster = cluster.name();
+        this.notices = Notice.ofAccess(cluster).stream().toList();
         this.readings = readings;
         this.past = past;
         this.acts = acts;
@@ -67,10 +71,10 @@ public final class Pages {
             case "/node" -> "node";
             default -> "list";
         };
+        Map<String, Object> parameters =
+                Map.of("frame", frame, "address", address, "screen", screen, "notices", notices);
         return Response.html(
-                isMissing(address, situation) ? 404 : 200,
-                Templates.render(
-                        "page/" + template + ".jte", Map.of("frame", frame, "address", address, "screen", screen)));
+                isMissing(address, situation) ? 404 : 200, Templates.render("page/" + template + ".jte", parameters));
     }
 
     private static String title(Address address, Situation situation) {

@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.console.history.Moment;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.Claim;
@@ -8,7 +9,6 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.holdfast.console.sites;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.page.GuestRow;
 import dev.holdfast.console.page.Verdict;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.overview.Overview;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -9,6 +9,7 @@ import dev.holdfast.console.http.Request;
 import dev.holdfast.console.http.Response;
 import dev.holdfast.console.http.Route;
 import dev.holdfast.console.page.Pages;
+import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.core.alert.AlertDelivery;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.message.AlertReport;
@@ -51,7 +52,7 @@ class AttentionActsTest {
         Desk.Person one = new Desk.Person("", Role.ADMINISTRATE, "session-3");
         Desk.Person other = new Desk.Person("", Role.ADMINISTRATE, "session-4");
         desk.submit(one, desk.form(one, "/act?do=claim&node=a", "who", "nightshift"));
-        Route stream = new Pages("clinic", desk::reading, new EmptyPast(), desk.acts)
+        Route stream = new Pages(SampleReadings.CONFIG, desk::reading, new EmptyPast(), desk.acts)
                 .routes().stream()
                         .filter(route -> route.path().equals("/stream"))
                         .findFirst()

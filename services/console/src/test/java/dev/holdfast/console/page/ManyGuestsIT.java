@@ -35,7 +35,8 @@ class ManyGuestsIT {
                 many.events(),
                 "",
                 many.secrets());
-        Pages pages = new Pages("clinic", readings, new EmptyPast(), new Acts(SampleReadings.CONFIG, readings));
+        Pages pages =
+                new Pages(SampleReadings.CONFIG, readings, new EmptyPast(), new Acts(SampleReadings.CONFIG, readings));
         try (Server server = Server.forVisitor(pages.routes(), SampleReadings.visitor(Role.ADMINISTRATE));
                 Browser browser = Browser.start(folder)) {
             Tab tab = browser.newTab();

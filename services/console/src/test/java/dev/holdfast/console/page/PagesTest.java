@@ -3,6 +3,8 @@ package dev.holdfast.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.console.http.Response;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.AlertResult;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,26 @@ class PagesTest {
         assertThat(Site.all(GUEST, page)).isEqualTo(SampleReadings.GUESTS);
         assertThat(Site.all("data-node=\"([^\"]+)\"", page)).containsExactly("a", "b", "c");
         assertThat(page).doesNotContain("data-old", "data-need");
+    }
+
+    @Test
+    void aClusterOfMachinesWithoutAccessControlSaysThatItIsOpen() {
+        Addresses machines = new Addresses(Map.of("a", "10.0.0.1", "b", "10.0.0.2", "c", "10.0.0.3"));
+        ClusterConfig local = SampleReadings.CONFIG;
+        ClusterConfig open = new ClusterConfig(
+                local.name(),
+                local.clusterId(),
+                machines,
+                local.voters(),
+                local.profile(),
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(Site.text(new Site(SampleReadings.well(), open).page("/")))
+                .contains("open to everyone who reaches port 19092", "holdfast security enable");
+        assertThat(new Site(SampleReadings.well(), open.secured(true)).page("/"))
+                .doesNotContain("open to everyone");
+        assertThat(new Site(SampleReadings.well(), local).page("/")).doesNotContain("open to everyone");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.EmptyPast;
 import dev.holdfast.console.history.Moment;
@@ -27,6 +28,10 @@ final class Site {
 
     /** Its past is always the moment at which billing waits. */
     Site(Reading first) {
+        this(first, SampleReadings.CONFIG);
+    }
+
+    Site(Reading first, ClusterConfig config) {
         reading = first;
         Past past = new EmptyPast() {
             @Override
@@ -36,7 +41,7 @@ final class Site {
             }
         };
         Readings readings = () -> reading;
-        routes = new Pages("clinic", readings, past, new Acts(SampleReadings.CONFIG, readings)).routes();
+        routes = new Pages(config, readings, past, new Acts(config, readings)).routes();
     }
 
     Site as(Role other) {

@@ -1,9 +1,9 @@
 package dev.holdfast.node.service;
 
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.cluster.wire.SlowDisk;
-import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.PlainText;
@@ -82,7 +82,8 @@ final class ClusterHealthEndpoint {
         List<SlowDisk> slow = SlowDisk.among(config.node(), disks.text(), state.settings().timing().slowDisk());
         Seen seen = new Seen(journal.undecided(), watch.unchanged(), watch.history().running(), watch.history().failures());
         ClusterHealth health = health(state, agent.leaseMargin(), seen, copies, slow);
-        return health.isWell() ? HttpResponse.ok(text(health)) : unavailable(text(health));
+        String text = text(health, state);
+        return health.isWell() ? HttpResponse.ok(text) : unavailable(text);
     }
 
     /** @param lease what is left of this node's: it tells how long ago the newest heartbeat was that the log took */
@@ -96,10 +97,11 @@ final class ClusterHealthEndpoint {
                 slow.stream().map(SlowDisk::finding).toList()));
     }
 
-    /** The sentence, and below it one for each thing that is not well. */
-    private static String text(ClusterHealth health) {
-        return PlainText.line(Passwords.masked(health.headline())) + "\n" + health.findings().stream()
-                .map(finding -> PlainText.line(Passwords.masked(finding.says())))
+    /** The sentence, and below it one for each thing that is not well. Anybody may ask, and a guest's error may repeat a secret. */
+    static String text(ClusterHealth health, ClusterState state) {
+        Secrets secrets = Secrets.NONE.with(List.of(), state);
+        return PlainText.line(secrets.masked(health.headline())) + "\n" + health.findings().stream()
+                .map(finding -> PlainText.line(secrets.masked(finding.says())))
                 .collect(Collectors.joining("\n", "", health.isWell() ? "" : "\n"));
     }
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class ClusterHealthEndpointTest {
 
     private static final GuestSpec DB = new GuestSpec(
-            "db", List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+            "db", List.of("run"), Map.of("LICENCE", "4711-0815"), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
             RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
             GuestSpec.DEFAULT_STOP_GRACE);
 
@@ -104,16 +104,18 @@ class ClusterHealthEndpointTest {
     }
 
     @Test
-    void itSaysWhyAGuestFailed() {
+    void itSaysWhyAGuestFailedWithoutTheValuesOfItsEnvironment() {
         GuestState db = new GuestState(
                 "db", DB, RequestedState.STARTED, false, new GuestPhase.Errored("failed 3 times", null), List.of(), List.of(), null,
                 Map.of(), Set.of(), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false,
                 new Replication(null, null, null, 0, 0, null, Map.of(), List.of()));
         ClusterState withDb = ClusterView.of(state).with(new Progress(-1, 0), state.nodes(), Map.of("db", db));
-        Seen seen = new Seen(Duration.ZERO, Map.of(), Map.of(), Map.of("db", new HealthFacts.Failure("a", "no such program", false)));
+        Seen seen = new Seen(Duration.ZERO, Map.of(), Map.of(), Map.of("db", new HealthFacts.Failure("a", "4711-0815 has ended", false)));
 
-        assertThat(ClusterHealthEndpoint.health(withDb, Duration.ofSeconds(9), seen, List.of(), List.of()).headline())
-                .startsWith("NOT WELL: Guest db is in error: no such program");
+        ClusterHealth health = ClusterHealthEndpoint.health(withDb, Duration.ofSeconds(9), seen, List.of(), List.of());
+        assertThat(ClusterHealthEndpoint.text(health, withDb))
+                .startsWith("NOT WELL: Guest db is in error: (masked) has ended")
+                .doesNotContain("4711");
     }
 
     private ClusterHealth health(Duration leaseMargin) {

@@ -2,9 +2,9 @@ package dev.holdfast.view.receipt;
 
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Json;
-import dev.holdfast.view.output.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

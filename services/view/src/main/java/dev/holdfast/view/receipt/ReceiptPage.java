@@ -2,8 +2,8 @@ package dev.holdfast.view.receipt;
 
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.event.Evidence;
-import dev.holdfast.view.output.Secrets;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.holdfast.view.receipt;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
-import dev.holdfast.view.output.Secrets;
+import dev.holdfast.cluster.security.Secrets;
 import java.util.List;
 
 /** Finds what a receipt's page must mask. It asks only the journal, so all who make the page get the same file. */

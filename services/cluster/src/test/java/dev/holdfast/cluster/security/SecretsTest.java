@@ -1,4 +1,4 @@
-package dev.holdfast.view.output;
+package dev.holdfast.cluster.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

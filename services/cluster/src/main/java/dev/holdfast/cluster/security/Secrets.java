@@ -1,4 +1,4 @@
-package dev.holdfast.view.output;
+package dev.holdfast.cluster.security;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
