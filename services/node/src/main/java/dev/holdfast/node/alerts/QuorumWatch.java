@@ -34,6 +34,7 @@ final class QuorumWatch {
     private Duration untilCall = Duration.ZERO;
     private Duration untilRetry = Duration.ZERO;
     private Duration retry = FIRST_RETRY;
+    private boolean isStarting = true;
 
     QuorumWatch(String cluster, String node, NodeFolder folder, Outbox outbox) {
         this.cluster = cluster;
@@ -54,6 +55,7 @@ final class QuorumWatch {
      * @return completes when what was due is sent, or has failed
      */
     synchronized CompletableFuture<?> see(Look look, Duration elapsed, Instant now) {
+        isStarting &= !look.hasQuorum();
         alerts = look.alerts.orElse(alerts);
         if (!alerts.on()) {
             loss = QuorumLoss.NONE;
@@ -82,9 +84,11 @@ final class QuorumWatch {
         }
     }
 
+    /** A node's own start can take longer than a short limit, and says nothing about the others. */
     private Duration limit() {
         try {
-            return receivers.read().noQuorumAfter();
+            Duration set = receivers.read().noQuorumAfter();
+            return isStarting && set.compareTo(Receivers.NO_QUORUM_AFTER) < 0 ? Receivers.NO_QUORUM_AFTER : set;
         } catch (UnusableReceivers loggedWhenSending) {
             return Receivers.NO_QUORUM_AFTER;
         }

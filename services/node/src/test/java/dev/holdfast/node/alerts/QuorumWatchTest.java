@@ -63,6 +63,20 @@ class QuorumWatchTest {
     }
 
     @Test
+    void aShortLimitDoesNotTakeANodesOwnStartForALostQuorum() throws IOException {
+        Files.writeString(folder.resolve(ReceiversFile.NAME), "webhook: {url: 'http://localhost/hook'}\nnoQuorumAfter: 10s");
+        minutes(1, WELL);
+        restart();
+        minutes(1, Look.NOTHING);
+        minutes(1, WELL);
+        assertThat(tried).isEmpty();
+
+        minutes(1, Look.NOTHING);
+
+        assertThat(tried).hasSize(1);
+    }
+
+    @Test
     void aLeaseWithoutDecisionsIsReported() {
         minutes(2, new Look(true, false, WELL.alerts));
 
