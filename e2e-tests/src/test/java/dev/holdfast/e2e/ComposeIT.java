@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.view.browser.Browser;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** docker-compose.yml as it lies at the top, by the commands that the README names. */
 @Tag("bench")
@@ -63,6 +66,24 @@ class ComposeIT {
         assertThat(Compose.compose("up", "-d", "--no-deps", "registry", "prometheus").code()).isZero();
         Compose.await("the registry knows what it was given", () -> subjects().equals(subjects));
         Compose.await("Prometheus has all services", () -> Compose.answer("127.0.0.1:9090", "/api/v1/query?query=sum(up)").contains("\"12\""));
+    }
+
+    @Test
+    void theOperatorLogsInToItsConsole(@TempDir Path folder) throws Exception {
+        Browser.orSkip();
+        assertThat(Compose.compose("up", "-d", "--build").code()).isZero();
+        NODES.forEach(node -> Compose.await(node + " is healthy", () -> health(node).equals("healthy")));
+        Compose.await("all nodes have joined", () -> Compose.cli("status", "--short").code() == 0);
+        String password = Compose.compose("exec", "-T", "console", "cat", "/data/security/operator.password").text().strip();
+        try (Browser browser = Browser.start(folder)) {
+            ConsolePage page = new ConsolePage(browser.newTab());
+            page.tab().open("https://127.0.0.1:8443/");
+            page.fill("#name", "operator");
+            page.fill("#password", password);
+            page.use("form button");
+            page.await("#me", "operator may administrate");
+            assertThat(page.await(ConsolePage.WELL)).contains("3 nodes are live");
+        }
     }
 
     @AfterEach

@@ -54,6 +54,8 @@ public final class Browser implements AutoCloseable {
                         "--remote-debugging-port=0",
                         "--disable-background-networking",
                         "--disable-component-update",
+                        // Consoles sign their own certificates, and it reaches nothing but this machine.
+                        "--ignore-certificate-errors",
                         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                         "about:blank")
                 .redirectErrorStream(true)
