@@ -64,7 +64,8 @@ class QuorumWatchTest {
 
     @Test
     void aShortLimitDoesNotTakeANodesOwnStartForALostQuorum() throws IOException {
-        Files.writeString(folder.resolve(ReceiversFile.NAME), "webhook: {url: 'http://localhost/hook'}\nnoQuorumAfter: 10s");
+        Files.writeString(
+                folder.resolve(ReceiversFile.NAME), "webhook: {url: 'http://localhost/hook'}\nnoQuorumAfter: 10s");
         minutes(1, WELL);
         restart();
         minutes(1, Look.NOTHING);
