@@ -24,6 +24,7 @@
     <module>services/quorum</module>
     <module>services/replication</module>
     <module>services/recovery</module>
+    <module>services/backup</module>
     <module>services/node</module>
     <module>services/console</module>
     <module>services/cli</module>
@@ -93,6 +94,7 @@
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-recovery</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId><version>${project.version}</version></dependency>

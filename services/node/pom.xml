@@ -19,6 +19,7 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-quorum</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-replication</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-recovery</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId></dependency>

@@ -35,12 +35,13 @@ import java.util.TreeMap;
  * @param runAs          the account that its processes run as; {@code null} means that of the node, usually root
  * @param limits         what its processes may take of the machine; {@code null} means whatever there is
  * @param machine        the virtual machine that it is; {@code null} means that it is a command
+ * @param backup         where and how often it is backed up; {@code null} means never
  */
 public record GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
                         String address, int port, ProbeSpec probe, RestartPolicy restart,
                         ReplicationPolicy replication, Duration maxDataLoss, RequestedState requestedState,
                         NodeRules nodes, Duration stopGrace, DrillPolicy drill, GuestNetwork network,
-                        RunAs runAs, ResourceLimits limits, MachineSpec machine) {
+                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup) {
 
     /** Stop grace of a spec that names none. */
     public static final Duration DEFAULT_STOP_GRACE = Duration.ofSeconds(10);
@@ -90,40 +91,55 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
                 requestedState, nodes, stopGrace, DrillPolicy.SWITCHOVER, null, null, null, null);
     }
 
+    /** One without backups. */
+    public GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
+                     String address, int port, ProbeSpec probe, RestartPolicy restart, ReplicationPolicy replication,
+                     Duration maxDataLoss, RequestedState requestedState, NodeRules nodes, Duration stopGrace,
+                     DrillPolicy drill, GuestNetwork network, RunAs runAs, ResourceLimits limits, MachineSpec machine) {
+        this(name, command, environment, volume, address, port, probe, restart, replication, maxDataLoss,
+                requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, null);
+    }
+
+    /** The same guest with other backups; {@code null} for none. */
+    public GuestSpec backedUp(BackupPolicy policy) {
+        return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, policy);
+    }
+
     /** The same guest with another requested state. */
     public GuestSpec requested(RequestedState state) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, state, nodes, stopGrace, drill, network, runAs, limits, machine);
+                maxDataLoss, state, nodes, stopGrace, drill, network, runAs, limits, machine, backup);
     }
 
     /** The same guest at another address, for example the one the cluster assigned. */
     public GuestSpec at(String newAddress) {
         return new GuestSpec(name, command, environment, volume, newAddress, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup);
     }
 
     /** The same guest with which other things may be rehearsed. */
     public GuestSpec rehearsed(DrillPolicy policy) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, policy, network, runAs, limits, machine);
+                maxDataLoss, requestedState, nodes, stopGrace, policy, network, runAs, limits, machine, backup);
     }
 
     /** The same guest, asked in another way whether it answers. */
     public GuestSpec probed(ProbeSpec other) {
         return new GuestSpec(name, command, environment, volume, address, port, other, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup);
     }
 
     /** The same guest whose address the machine that runs it adds there. */
     public GuestSpec on(GuestNetwork addedTo) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, addedTo, runAs, limits, machine);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, addedTo, runAs, limits, machine, backup);
     }
 
     /** The same guest with another account, limits, or machine; each may be {@code null}. */
     public GuestSpec running(RunAs account, ResourceLimits within, MachineSpec asMachine) {
         return new GuestSpec(name, asMachine == null ? command : List.of(), environment, volume, address, port, probe, restart,
-                replication, maxDataLoss, requestedState, nodes, stopGrace, drill, network, account, within, asMachine);
+                replication, maxDataLoss, requestedState, nodes, stopGrace, drill, network, account, within, asMachine, backup);
     }
 
     /** Whether the guest may be placed on the node: it is allowed there, and its volume is sent there. */

@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.Snapshot;
@@ -32,6 +33,7 @@ final class GuestEdit {
     GuestState.Waiting waiting;
     boolean lossAccepted;
     Replication replication;
+    Backups backups;
 
     GuestEdit(GuestState from) {
         name = from.name();
@@ -54,12 +56,13 @@ final class GuestEdit {
         waiting = from.waiting();
         lossAccepted = from.lossAccepted();
         replication = from.replication();
+        backups = from.backups();
     }
 
     GuestState done() {
         return new GuestState(
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication);
+                replication, backups);
     }
 }

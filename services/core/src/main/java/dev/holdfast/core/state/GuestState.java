@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
@@ -30,6 +31,7 @@ import java.util.Set;
  * @param waiting why it does not run though it should; null if it need not wait
  * @param lossAccepted a person accepted the loss of the next promotion
  * @param replication how its volume is being copied, and what diverged
+ * @param backups null until something is decided about its backups
  */
 public record GuestState(
         String name,
@@ -51,7 +53,8 @@ public record GuestState(
         Outage outage,
         Waiting waiting,
         boolean lossAccepted,
-        Replication replication) {
+        Replication replication,
+        Backups backups) {
 
     static final int DISCHARGED_KEPT = 8;
 
@@ -70,11 +73,26 @@ public record GuestState(
         asideAsked = Sorted.map(asideAsked);
     }
 
+    /** One without backups. */
+    public GuestState(
+            String name, GuestSpec spec, RequestedState requested, boolean removing, GuestPhase phase, List<Runner> runners,
+            List<Discharged> discharged, LastWriter lastWriter, Map<String, Snapshot> replicas, Collection<String> liveCopies,
+            String promotedFrom, Map<String, String> asideAsked, Move move, Snapshot finalSnapshot, int handFailures,
+            Attempts attempts, Outage outage, Waiting waiting, boolean lossAccepted, Replication replication) {
+        this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies, promotedFrom,
+                asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, null);
+    }
+
     static GuestState declared(GuestSpec spec) {
         return new GuestState(
                 spec.name(), spec, spec.requestedState(), false, new GuestPhase.Idle(), List.of(), List.of(), null,
                 Map.of(), Set.of(), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false,
                 Replication.NONE);
+    }
+
+    /** Its backups; {@link Backups#NONE} if nothing is decided about them. */
+    public Backups backupsOrNone() {
+        return backups == null ? Backups.NONE : backups;
     }
 
     /** Whether the guest should be running. */

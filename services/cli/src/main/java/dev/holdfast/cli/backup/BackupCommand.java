@@ -1,0 +1,24 @@
+package dev.holdfast.cli.backup;
+
+import dev.holdfast.cli.verb.Group;
+import dev.holdfast.cli.verb.TopCommand;
+import picocli.CommandLine.Command;
+
+/** Everything about backups. */
+@Command(
+        name = "backup",
+        description = "Make, prove and restore backups of guests.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  ./holdfast backup now shop-db", "  ./holdfast backup list"},
+        subcommands = {
+            // target
+            // .
+            // now, prove
+            // .
+            // list, proofs
+            // .
+            // restore, ls, get
+            // .
+            // thin, space
+        })
+public final class BackupCommand extends Group implements TopCommand {}

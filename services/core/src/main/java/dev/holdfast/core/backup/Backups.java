@@ -1,0 +1,35 @@
+package dev.holdfast.core.backup;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A guest's backups as the log shows them. All of them are on {@code cluster.events}.
+ *
+ * @param order under way; null for none
+ * @param progress of that order; null before its first report
+ * @param request null for none
+ * @param waiting why something that is due or requested cannot be ordered; null if nothing waits
+ * @param late whether no backup was made for twice the interval
+ * @param recent the newest backups at the present target, oldest first, at most {@link #RECENT_KEPT}
+ * @param failure of the last attempt; null if that one made a backup
+ * @param proven the newest proof that passed; null for none
+ * @param unproven the last proof, if it did not pass; a failed one stays until one passes
+ * @param target null until a node has reached it
+ */
+public record Backups(
+        BackupOrder order, BackupProgress progress, BackupRequest request, String waiting, boolean late, List<Backup> recent,
+        BackupFailure failure, Proof proven, Proof unproven, TargetFacts target) {
+
+    public static final int RECENT_KEPT = 8;
+
+    public static final Backups NONE = new Backups(null, null, null, null, false, List.of(), null, null, null, null);
+
+    public Backups {
+        recent = List.copyOf(recent);
+    }
+
+    public Optional<Backup> newest() {
+        return recent.isEmpty() ? Optional.empty() : Optional.of(recent.getLast());
+    }
+}

@@ -1,0 +1,2 @@
+/** What the log knows of backups and of their proofs. */
+package dev.holdfast.core.backup;
