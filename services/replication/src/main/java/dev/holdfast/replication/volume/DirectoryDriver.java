@@ -208,6 +208,13 @@ public final class DirectoryDriver implements VolumeDriver {
         return new DirectoryIncrement(volume, stored, storedBase);
     }
 
+    @Override
+    public ReadableSnapshot read(String guest, String snapshot) throws IOException {
+        GuestVolume volume = volume(guest);
+        Stored stored = volume.use(snapshot).orElseThrow(() -> notHere(snapshot));
+        return new HeldSnapshot(volume, stored.manifest().summary(), stored.folder());
+    }
+
     private static NoSuchFileException notHere(String snapshot) {
         return new NoSuchFileException(snapshot, null, "no complete snapshot of that id is here");
     }

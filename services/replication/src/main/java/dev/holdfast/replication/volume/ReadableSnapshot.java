@@ -25,6 +25,13 @@ public interface ReadableSnapshot extends AutoCloseable {
     /** The block devices of the volume, by their path below its dataset. */
     Map<String, Path> devices();
 
+    /**
+     * To be asked after reading.
+     *
+     * @throws IOException if the files were taken away meanwhile, so that the reader may have seen only a part
+     */
+    default void requireIntact() throws IOException {}
+
     @Override
     void close() throws IOException;
 }

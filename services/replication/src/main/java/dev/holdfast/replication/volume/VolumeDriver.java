@@ -75,6 +75,14 @@ public interface VolumeDriver {
      */
     Increment increment(String guest, Optional<String> base, String snapshot) throws IOException;
 
+    /**
+     * Opens a complete snapshot for a backup. It never holds up a receive, a promotion or retention: where it would, the
+     * reader loses it, and {@link ReadableSnapshot#requireIntact} says so.
+     *
+     * @throws IOException if the snapshot is not here or cannot be read
+     */
+    ReadableSnapshot read(String guest, String snapshot) throws IOException;
+
     /** What a receive that was cut left behind, if the storage can go on from there. */
     default Optional<Resumable> resumable(String guest) throws IOException {
         return Optional.empty();

@@ -4,6 +4,7 @@ import dev.holdfast.replication.volume.Aside;
 import dev.holdfast.replication.volume.Divergence;
 import dev.holdfast.replication.volume.Increment;
 import dev.holdfast.replication.volume.LiveOrigin;
+import dev.holdfast.replication.volume.ReadableSnapshot;
 import dev.holdfast.replication.volume.ReceiveOutcome;
 import dev.holdfast.replication.volume.Resumable;
 import dev.holdfast.replication.volume.SnapshotOutcome;
@@ -244,6 +245,11 @@ public final class ZfsDriver implements VolumeDriver {
             new Bookmarks(datasets).keep(state, wanted);
         }
         return ZfsIncrement.whole(datasets, state, wanted, from);
+    }
+
+    @Override
+    public ReadableSnapshot read(String guest, String snapshot) throws IOException {
+        throw new UnsupportedOperationException();
     }
 
     private static NoSuchFileException notHere(String snapshot) {
