@@ -109,3 +109,10 @@ stopGrace: 10s
 # What './holdfast drill' may do with it. forbidden: nothing. switchover: an orderly move to another node and back, two
 # short outages without loss. pull: also take the power from the node it runs on, with the outage and the loss of a real one.
 drill: switchover
+
+# Backups to another machine, each made by a node that does not run the guest. Left out, as here: none. See docs/backups.md.
+# backup:
+#   to: vault              # a target that 'holdfast backup target set' has installed on every node
+#   every: 24h             # after the last backup, by log time; 10s to 366d
+#   keep: {daily: 14d, weekly: 8w, monthly: 365d}   # how far back 'backup thin' keeps one of each day, week and month
+#   prove: 7d              # a test restore so often; none: never, and status says so

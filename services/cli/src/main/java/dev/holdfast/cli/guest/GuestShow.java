@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.recovery.spec.GuestSpecText;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Span;
@@ -45,11 +46,11 @@ final class GuestShow extends Verb {
             if (!shown.equals(spec)) {
                 screen().progress("note: passwords are masked; --with-passwords shows them");
             }
-            Map<String, Object> fields = SpecText.fields(shown);
+            Map<String, Object> fields = GuestSpecText.fields(shown);
             if (!screen().isJson()) {
                 about(access, known).forEach(line -> screen().line("# " + line));
             }
-            (screen().isJson() ? Json.line(fields) : SpecEdit.yaml(fields).stripTrailing()).lines().forEach(screen()::line);
+            (screen().isJson() ? Json.line(fields) : GuestSpecText.yaml(fields).stripTrailing()).lines().forEach(screen()::line);
             return ExitCode.OK;
         }
     }

@@ -2,6 +2,7 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.recovery.spec.GuestSpecText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,8 @@ final class NextStart {
 
     /** What the cluster decides by, and the probe. All else the node knows from the order that started the guest. */
     private static final Set<String> AT_ONCE = Set.of(
-            "probe", "restart", "maxDataLoss", "requestedState", "nodes", "drill", "replication.keepDivergent", "replication.targets");
+            "probe", "restart", "maxDataLoss", "requestedState", "nodes", "drill", "replication.keepDivergent", "replication.targets",
+            "backup");
 
     private NextStart() {}
 
@@ -25,8 +27,8 @@ final class NextStart {
 
     static List<String> between(GuestSpec running, GuestSpec changed) {
         List<String> later = new ArrayList<>();
-        Map<String, Object> before = SpecText.fields(running);
-        Map<String, Object> after = SpecText.fields(changed);
+        Map<String, Object> before = GuestSpecText.fields(running);
+        Map<String, Object> after = GuestSpecText.fields(changed);
         for (String field : inOrder(before, after)) {
             if (field.equals("replication")) {
                 later.addAll(differing("replication.", section(before), section(after)));

@@ -2,17 +2,15 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.recovery.spec.GuestSpecText;
 import dev.holdfast.view.Failure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
@@ -29,7 +27,7 @@ final class SpecEdit {
     private final List<String> command;
 
     SpecEdit(GuestSpec spec) {
-        this.fields = SpecText.fields(spec);
+        this.fields = GuestSpecText.fields(spec);
         this.guest = spec.name();
         this.command = spec.command();
     }
@@ -48,7 +46,7 @@ final class SpecEdit {
         if (equals < 1) {
             throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example replication.interval=5s");
         }
-        List<String> path = List.of(assignment.substring(0, equals).split("\\.", 2));
+        List<String> path = List.of(assignment.substring(0, equals).split("\\.", assignment.startsWith("backup.keep.") ? 3 : 2));
         if (path.equals(List.of("name"))) {
             throw Failure.badInput("name cannot be changed: remove the guest and add it under its new name");
         }
@@ -67,17 +65,13 @@ final class SpecEdit {
      * @throws Failure with every rule that it breaks
      */
     GuestSpec done() {
-        return SpecText.accepted(GuestSpecFile.parse(guest, yaml(fields), command));
-    }
-
-    static String yaml(Map<String, Object> fields) {
-        return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build()).dumpToString(fields);
+        return SpecText.accepted(GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command));
     }
 
     private void put(List<String> path, Object value) {
         Map<String, Object> section = fields;
-        if (path.size() > 1) {
-            section = sectionNamed(path.getFirst());
+        for (String name : path.subList(0, path.size() - 1)) {
+            section = sectionNamed(section, name);
         }
         if (value == null) {
             section.remove(path.getLast());
@@ -86,12 +80,12 @@ final class SpecEdit {
         }
     }
 
-    private Map<String, Object> sectionNamed(String name) {
-        Object section = fields.computeIfAbsent(name, any -> new LinkedHashMap<String, Object>());
+    private static Map<String, Object> sectionNamed(Map<String, Object> outer, String name) {
+        Object section = outer.computeIfAbsent(name, any -> new LinkedHashMap<String, Object>());
         if (!(section instanceof Map<?, ?>)) {
             throw Failure.badInput(name + " has no nested fields. Set it with " + name + "=VALUE");
         }
-        @SuppressWarnings("unchecked") // all maps in here were made above or by SpecText, with names as keys
+        @SuppressWarnings("unchecked") // all maps in here were made above or by GuestSpecText, with names as keys
         Map<String, Object> known = (Map<String, Object>) section;
         return known;
     }

@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.recovery.spec.GuestSpecText;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class SpecEditTest {
     void aSpecificationWrittenAsAFileReadsAsTheSameAgain(String example) {
         GuestSpec spec = SpecText.accepted(GuestSpecFile.read(EXAMPLES.resolve(example)));
 
-        String written = SpecEdit.yaml(SpecText.fields(spec));
+        String written = GuestSpecText.yaml(GuestSpecText.fields(spec));
 
         assertThat(SpecText.accepted(GuestSpecFile.parse("written", written))).isEqualTo(spec);
     }
@@ -61,7 +62,16 @@ class SpecEditTest {
         GuestSpec changed = new SpecEdit(example()).set("environment.VERSION=" + typed).done();
 
         assertThat(changed.environment()).containsEntry("VERSION", typed);
-        assertThat(SpecText.accepted(GuestSpecFile.parse("written", SpecEdit.yaml(SpecText.fields(changed))))).isEqualTo(changed);
+        assertThat(SpecText.accepted(GuestSpecFile.parse("written", GuestSpecText.yaml(GuestSpecText.fields(changed))))).isEqualTo(changed);
+    }
+
+    @Test
+    void backupsAreTurnedOnChangedAndTurnedOffWithoutARestart() {
+        GuestSpec changed = new SpecEdit(example()).set("backup.to=vault").set("backup.keep.daily=30d").done();
+
+        assertThat(changed.backup().keep().daily()).isEqualTo(Duration.ofDays(30));
+        assertThat(NextStart.between(example(), changed)).isEmpty();
+        assertThat(new SpecEdit(changed).set("backup=").done()).isEqualTo(example());
     }
 
     @Test

@@ -131,7 +131,8 @@ public final class GuestSpecFile {
                 address.network(),
                 process.runAs(),
                 process.limits(),
-                machine));
+                machine,
+                BackupSection.read(guest, problems)));
         guest.end();
         return spec;
     }

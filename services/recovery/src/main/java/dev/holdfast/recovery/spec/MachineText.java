@@ -1,4 +1,4 @@
-package dev.holdfast.cli.guest;
+package dev.holdfast.recovery.spec;
 
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.MachineDisk;
