@@ -1,0 +1,200 @@
+package dev.holdfast.view.backup;
+
+import dev.holdfast.core.backup.Backup;
+import dev.holdfast.core.backup.BackupFailure;
+import dev.holdfast.core.backup.Proof;
+import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.TopicTail;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The backups, failed backups and proofs that {@code cluster.events} knows. For one thread. */
+public final class BackupLedger {
+
+    /** So many backups, failures and proofs are held together: about 60 MiB. */
+    public static final int MOST = 150_000;
+
+    private final Filter filter;
+    private final int most;
+    private final SortedMap<String, Account> accounts = new TreeMap<>();
+    private final Map<String, String> names = new HashMap<>();
+    private int held;
+
+    /**
+     * What is wanted. Times are those at which the log took a decision.
+     *
+     * @param guests empty for all
+     * @param from included
+     * @param until not included
+     */
+    public record Filter(Set<String> guests, Instant from, Instant until) {
+
+        public static final Filter ALL = new Filter(Set.of(), Instant.EPOCH, Instant.MAX);
+
+        public Filter {
+            guests = Set.copyOf(guests);
+        }
+
+        /** All that is known of a guest; of all guests for null. */
+        public static Filter of(String guest) {
+            return guest == null ? ALL : new Filter(Set.of(guest), Instant.EPOCH, Instant.MAX);
+        }
+
+        public Filter between(Instant begin, Instant end) {
+            return new Filter(guests, begin, end);
+        }
+
+        boolean wants(String guest) {
+            return guests.isEmpty() || guests.contains(guest);
+        }
+    }
+
+    /**
+     * A result with the decision that filed it.
+     *
+     * @param decision the number that {@code why} takes
+     * @param at when the log took it
+     */
+    public record Filed<T>(String guest, long decision, Instant at, T what) {}
+
+    /**
+     * A backup and its proofs, oldest first.
+     *
+     * @param backup without its replica and remarks
+     */
+    public record Entry(String guest, long decision, Backup backup, List<Filed<Proof>> proofs) {
+
+        /** The last proof that passed or failed. One that was not tried to its end says nothing. */
+        public Optional<Proof> verdict() {
+            return proofs.reversed().stream().map(Filed::what).filter(proof -> proof.verdict() != Proof.Verdict.NOT_PROVEN).findFirst();
+        }
+    }
+
+    private static final class Account {
+        private final List<Filed<Backup>> backups = new ArrayList<>();
+        private final List<Filed<Proof>> proofs = new ArrayList<>();
+        private final List<Filed<BackupFailure>> failures = new ArrayList<>();
+        private BackupPolicy policy;
+    }
+
+    /** An empty one, to be told of decisions. */
+    public BackupLedger(Filter filter) {
+        this(filter, MOST);
+    }
+
+    BackupLedger(Filter filter, int most) {
+        this.filter = filter;
+        this.most = most;
+    }
+
+    /**
+     * Reads the log from the beginning of the period.
+     *
+     * @throws Failure if the log does not answer, or more than {@link #MOST} records are wanted
+     */
+    public static BackupLedger read(ClusterAccess access, Filter filter) {
+        BackupLedger ledger = new BackupLedger(filter);
+        try (TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS).fromTime(filter.from())) {
+            tail.readToEnd(received -> {
+                if (Occurrence.of(received).orElse(null) instanceof Occurrence.Decided decided) {
+                    ledger.see(decided.decision(), decided.at());
+                }
+            });
+        }
+        return ledger;
+    }
+
+    /** To be told of each decision, the oldest first. */
+    public void see(Decision decision, Instant at) {
+        if (at.isBefore(filter.from()) || !at.isBefore(filter.until())) {
+            return;
+        }
+        long number = decision.sequence();
+        switch ((Object) decision.event()) {
+            case BackupEvent.BackupFiled filed when filter.wants(filed.guest()) ->
+                add(account(filed.guest()).backups, new Filed<>(name(filed.guest()), number, at, slim(filed.backup())));
+            case BackupEvent.ProofFiled filed when filter.wants(filed.guest()) ->
+                add(account(filed.guest()).proofs, new Filed<>(name(filed.guest()), number, at, filed.proof()));
+            case BackupEvent.BackupFailureFiled filed when filter.wants(filed.guest()) ->
+                add(account(filed.guest()).failures, new Filed<>(name(filed.guest()), number, at, filed.failure()));
+            case GuestEvent.GuestDeclared declared when filter.wants(declared.guest()) && declared.spec().backup() != null ->
+                account(declared.guest()).policy = declared.spec().backup();
+            default -> { }
+        }
+    }
+
+    public Filter filter() {
+        return filter;
+    }
+
+    /** Those with a result or a {@code backup:} in the period, removed ones too, by name. */
+    public List<String> guests() {
+        return List.copyOf(accounts.keySet());
+    }
+
+    /** Oldest first. */
+    public List<Entry> backups(String guest) {
+        Map<String, List<Filed<Proof>>> proofs = proofs(guest).stream()
+                .filter(proof -> proof.what().backup() != null)
+                .collect(Collectors.groupingBy(proof -> proof.what().backup()));
+        return known(guest).backups.stream()
+                .map(filed -> new Entry(guest, filed.decision(), filed.what(), proofs.getOrDefault(filed.what().id(), List.of())))
+                .toList();
+    }
+
+    /** Oldest first, of every verdict. */
+    public List<Filed<Proof>> proofs(String guest) {
+        return List.copyOf(known(guest).proofs);
+    }
+
+    /** Backups that were not made, oldest first. */
+    public List<Filed<BackupFailure>> failures(String guest) {
+        return List.copyOf(known(guest).failures);
+    }
+
+    /** The last {@code backup:} that the guest was given in the period, also if it has none by now. */
+    public Optional<BackupPolicy> policy(String guest) {
+        return Optional.ofNullable(known(guest).policy);
+    }
+
+    private Account known(String guest) {
+        return accounts.getOrDefault(guest, new Account());
+    }
+
+    private Account account(String guest) {
+        return accounts.computeIfAbsent(guest, _ -> new Account());
+    }
+
+    private <T> void add(List<T> list, T result) {
+        if (held == most) {
+            throw Failure.failed("the log has more than " + most + " backups and proofs for this. Name one guest, or a shorter period");
+        }
+        held++;
+        list.add(result);
+    }
+
+    private Backup slim(Backup backup) {
+        return new Backup(
+                backup.id(), name(backup.target()), name(backup.node()), null, backup.dataAt(), backup.at(), backup.files(),
+                backup.bytes(), backup.added(), backup.first(), backup.took(), name(backup.engine()), "");
+    }
+
+    private String name(String name) {
+        return names.computeIfAbsent(name, same -> same);
+    }
+}

@@ -1,0 +1,2 @@
+/** What people and programs are shown of backups and their proofs. */
+package dev.holdfast.view.backup;
