@@ -92,6 +92,10 @@ final class StagedDataset implements StagedVolume {
         zfs.run(List.of("zfs", "inherit", PROPERTY, live));
     }
 
+    boolean liveHasSnapshots() throws IOException {
+        return !zfs.run(List.of("zfs", "list", "-H", "-o", "name", "-t", "snapshot", "-r", live)).isEmpty();
+    }
+
     private boolean isMounted() throws IOException {
         return property(staged, "mounted").filter("yes"::equals).isPresent();
     }

@@ -53,7 +53,7 @@ final class StagedFolder implements StagedVolume {
     private void bringToDisk() throws IOException {
         try (var content = Files.list(partial)) {
             List<Path> found = content.toList();
-            if (found.stream().anyMatch(Files::isDirectory)) {
+            if (found.stream().anyMatch(each -> !Files.isRegularFile(each, NOFOLLOW_LINKS))) {
                 FileSystemSync.of(partial);
                 return;
             }
