@@ -226,7 +226,7 @@ channels:
   replica.reports:
     address: replica.reports
     title: ReplicaReportsValue
-    summary: What became of snapshots, replicas and volumes.
+    summary: What became of snapshots, replicas, volumes and backups.
     description: 'Written by: the replication service of each node. Kept: 7 days.'
     messages:
       SnapshotTaken:
@@ -251,6 +251,16 @@ channels:
         $ref: '#/components/messages/replica.reports.DropAsideFailed'
       TransferUnderWay:
         $ref: '#/components/messages/replica.reports.TransferUnderWay'
+      BackupUnderWay:
+        $ref: '#/components/messages/replica.reports.BackupUnderWay'
+      BackupMade:
+        $ref: '#/components/messages/replica.reports.BackupMade'
+      BackupFailed:
+        $ref: '#/components/messages/replica.reports.BackupFailed'
+      BackupProven:
+        $ref: '#/components/messages/replica.reports.BackupProven'
+      ProofFailed:
+        $ref: '#/components/messages/replica.reports.ProofFailed'
     bindings:
       kafka:
         topic: replica.reports
@@ -450,7 +460,7 @@ operations:
     action: send
     channel:
       $ref: '#/channels/replica.reports'
-    summary: What became of snapshots, replicas and volumes.
+    summary: What became of snapshots, replicas, volumes and backups.
     messages:
       - $ref: '#/channels/replica.reports/messages/SnapshotTaken'
       - $ref: '#/channels/replica.reports/messages/SnapshotDropped'
@@ -463,6 +473,11 @@ operations:
       - $ref: '#/channels/replica.reports/messages/DropAsideDone'
       - $ref: '#/channels/replica.reports/messages/DropAsideFailed'
       - $ref: '#/channels/replica.reports/messages/TransferUnderWay'
+      - $ref: '#/channels/replica.reports/messages/BackupUnderWay'
+      - $ref: '#/channels/replica.reports/messages/BackupMade'
+      - $ref: '#/channels/replica.reports/messages/BackupFailed'
+      - $ref: '#/channels/replica.reports/messages/BackupProven'
+      - $ref: '#/channels/replica.reports/messages/ProofFailed'
   sendClusterEvents:
     action: send
     channel:
@@ -1253,6 +1268,116 @@ components:
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
           bindingVersion: 0.5.0
+    replica.reports.BackupUnderWay:
+      name: BackupUnderWay
+      title: BackupUnderWay
+      summary: A node still works on a backup or a proof. Reported at least once a minute.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.BackupUnderWay
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.BackupMade:
+      name: BackupMade
+      title: BackupMade
+      summary: A backup is complete.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.BackupMade
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.BackupFailed:
+      name: BackupFailed
+      title: BackupFailed
+      summary: No backup was made.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.BackupFailed
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.BackupProven:
+      name: BackupProven
+      title: BackupProven
+      summary: A restored copy answered its probe.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.BackupProven
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.ProofFailed:
+      name: ProofFailed
+      title: ProofFailed
+      summary: A proof failed, or could not be tried to its end.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.ProofFailed
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
     cluster.events.Decision:
       name: Decision
       title: Decision
@@ -1923,8 +2048,8 @@ components:
     guest.specs-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
-      x-version: 3
-      x-derived-id: 1858579291
+      x-version: 4
+      x-derived-id: 2030840679
       schema:
         type: record
         name: GuestSpecsValue
@@ -2447,6 +2572,43 @@ components:
                                   doc: Who executes its instructions.
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
+                        - name: backup
+                          type:
+                            - 'null'
+                            - type: record
+                              name: BackupPolicy
+                              doc: Where and how often a guest is backed up.
+                              fields:
+                                - name: to
+                                  type: string
+                                  doc: Name of the target. Its address and password are in a file on each node.
+                                - name: everyMs
+                                  type: long
+                                  doc: Log time from one backup to the next, in milliseconds.
+                                - name: keep
+                                  type:
+                                    type: record
+                                    name: BackupKeep
+                                    doc: For how long thinning at the target keeps one backup of each day, week and month.
+                                    fields:
+                                      - name: dailyMs
+                                        type: long
+                                        doc: How far back each day keeps a backup, in milliseconds.
+                                      - name: weeklyMs
+                                        type: long
+                                        doc: How far back each week keeps a backup, in milliseconds.
+                                      - name: monthlyMs
+                                        type: long
+                                        doc: How far back each month keeps a backup, in milliseconds.
+                                  doc: What thinning at the target keeps.
+                                - name: proveMs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
+                                  default: null
+                          doc: 'Where and how often it is backed up. Null: never.'
+                          default: null
                     doc: The whole specification; it replaces the one before.
                   - name: earlier
                     type:
@@ -2529,8 +2691,8 @@ components:
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
-      x-version: 2
-      x-derived-id: 2072338747
+      x-version: 3
+      x-derived-id: 1621654388
       schema:
         type: record
         name: OperatorCommandsValue
@@ -2839,6 +3001,28 @@ components:
                               - string
                             doc: 'The node that is to send it. Null: any live node.'
                             default: null
+                      - type: record
+                        name: RequestBackup
+                        doc: Has the guest replicated and then backed up now. Ends with a BackupFiled, BackupFailureFiled
+                          or BackupRequestGivenUp that names the command.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                      - type: record
+                        name: RequestProof
+                        doc: Has a backup of the guest proven now. Ends with a ProofFiled or BackupRequestGivenUp that names
+                          the command.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: backup
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Id of the backup, or at least its first 4 digits. Null: the newest.'
+                            default: null
                     doc: What is asked.
                   - name: seen
                     type:
@@ -2916,8 +3100,8 @@ components:
     guest.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
-      x-version: 3
-      x-derived-id: 1949624475
+      x-version: 4
+      x-derived-id: 1496156024
       schema:
         type: record
         name: GuestCommandsValue
@@ -3453,6 +3637,43 @@ components:
                                   doc: Who executes its instructions.
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
+                        - name: backup
+                          type:
+                            - 'null'
+                            - type: record
+                              name: BackupPolicy
+                              doc: Where and how often a guest is backed up.
+                              fields:
+                                - name: to
+                                  type: string
+                                  doc: Name of the target. Its address and password are in a file on each node.
+                                - name: everyMs
+                                  type: long
+                                  doc: Log time from one backup to the next, in milliseconds.
+                                - name: keep
+                                  type:
+                                    type: record
+                                    name: BackupKeep
+                                    doc: For how long thinning at the target keeps one backup of each day, week and month.
+                                    fields:
+                                      - name: dailyMs
+                                        type: long
+                                        doc: How far back each day keeps a backup, in milliseconds.
+                                      - name: weeklyMs
+                                        type: long
+                                        doc: How far back each week keeps a backup, in milliseconds.
+                                      - name: monthlyMs
+                                        type: long
+                                        doc: How far back each month keeps a backup, in milliseconds.
+                                  doc: What thinning at the target keeps.
+                                - name: proveMs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
+                                  default: null
+                          doc: 'Where and how often it is backed up. Null: never.'
+                          default: null
                     doc: The guest's specification, as it was when this was decided.
               - type: record
                 name: StopGuest
@@ -3951,13 +4172,14 @@ components:
     replica.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.reports-value
-      x-version: 1
-      x-derived-id: 2146835211
+      x-version: 2
+      x-derived-id: 2146853911
       schema:
         type: record
         name: ReplicaReportsValue
         namespace: dev.holdfast
-        doc: 'What became of snapshots, replicas and volumes. Written by: the replication service of each node. Key: the guest.'
+        doc: 'What became of snapshots, replicas, volumes and backups. Written by: the replication service of each node. Key:
+          the guest.'
         fields:
           - name: summary
             type: string
@@ -4294,12 +4516,284 @@ components:
                   - name: atNs
                     type: long
                     doc: Reading of the owner's witness clock, in nanoseconds since its boot.
+              - type: record
+                name: BackupUnderWay
+                doc: A node still works on a backup or a proof. Reported at least once a minute.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: The guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: The node that got the order.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation that the order named.
+                  - name: order
+                    type: long
+                    doc: Number of the order.
+                  - name: progress
+                    type:
+                      type: record
+                      name: BackupProgress
+                      doc: How far an order is.
+                      fields:
+                        - name: step
+                          type: string
+                          doc: What the node does now, for people.
+                        - name: done
+                          type: long
+                          doc: Bytes that are done.
+                        - name: total
+                          type: long
+                          doc: Bytes in all; 0 if that is not known.
+                    doc: How far it is.
+              - type: record
+                name: BackupMade
+                doc: A backup is complete.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: The guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: The node that got the order.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation that the order named.
+                  - name: order
+                    type: long
+                    doc: Number of the order.
+                  - name: backup
+                    type:
+                      type: record
+                      name: Backup
+                      doc: A complete backup at a target.
+                      fields:
+                        - name: id
+                          type: string
+                          doc: The id of its restic snapshot, 64 hex digits.
+                        - name: target
+                          type: string
+                          doc: Name of the target.
+                        - name: node
+                          type: string
+                          doc: The node that made it.
+                        - name: replica
+                          type: Snapshot
+                          doc: The state of the volume that it holds.
+                        - name: dataAt
+                          type:
+                            type: long
+                            logicalType: timestamp-millis
+                          doc: Wall time at which the volume had that state, for people.
+                        - name: at
+                          type:
+                            type: long
+                            logicalType: timestamp-millis
+                          doc: Wall time at which it was complete, for people.
+                        - name: files
+                          type: long
+                          doc: Regular files of the volume.
+                        - name: bytes
+                          type: long
+                          doc: Size of their data in bytes.
+                        - name: added
+                          type: long
+                          doc: By how many bytes the repository grew.
+                        - name: first
+                          type: boolean
+                          doc: True if it was the first in its repository, so that it added everything.
+                        - name: tookNs
+                          type: long
+                          doc: How long it took, in nanoseconds.
+                        - name: engine
+                          type: string
+                          doc: The program that made it and its version.
+                        - name: remarks
+                          type: string
+                          doc: What the program wrote to its standard error, without secrets; may be empty.
+                    doc: The backup.
+                  - name: target
+                    type:
+                      - 'null'
+                      - type: record
+                        name: TargetFacts
+                        doc: What a node found out about a backup target.
+                        fields:
+                          - name: refusesDeletion
+                            type: boolean
+                            doc: True if the node's own login was refused when it deleted.
+                          - name: freeBytes
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'Room that is left in bytes, as the target last noted it. Null: it notes none.'
+                            default: null
+                          - name: freeAt
+                            type:
+                              - 'null'
+                              - type: long
+                                logicalType: timestamp-millis
+                            doc: 'When the target noted that. Null: it notes none.'
+                            default: null
+                    doc: 'What the node found out about the target. Null: nothing.'
+                    default: null
+              - type: record
+                name: BackupFailed
+                doc: No backup was made.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: The guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: The node that got the order.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation that the order named.
+                  - name: order
+                    type: long
+                    doc: Number of the order.
+                  - name: failure
+                    type:
+                      type: record
+                      name: BackupFailure
+                      doc: Why a backup was not made.
+                      fields:
+                        - name: kind
+                          type:
+                            type: enum
+                            name: BackupFailureKind
+                            doc: 'Why a backup was not made. NOT_SET_UP: the node has no usable file for the target, or no
+                              restic. UNREACHABLE: the target refuses connections or the login, or never answers. FULL: the
+                              target has no room. WRONG_PASSWORD: the password does not open the repository. NO_REPOSITORY:
+                              the repository is missing. SOURCE: the replica could not be read whole. DAMAGED: what the target
+                              holds is missing or wrong. OTHER: anything else.'
+                            symbols:
+                              - NOT_SET_UP
+                              - UNREACHABLE
+                              - FULL
+                              - WRONG_PASSWORD
+                              - NO_REPOSITORY
+                              - SOURCE
+                              - DAMAGED
+                              - OTHER
+                          doc: What went wrong.
+                        - name: node
+                          type: string
+                          doc: The node that tried.
+                        - name: reason
+                          type: string
+                          doc: What happened and what to do, without secrets.
+                        - name: at
+                          type:
+                            type: long
+                            logicalType: timestamp-millis
+                          doc: Wall time, for people.
+                    doc: Why not.
+              - type: record
+                name: BackupProven
+                doc: A restored copy answered its probe.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: The guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: The node that got the order.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation that the order named.
+                  - name: order
+                    type: long
+                    doc: Number of the order.
+                  - name: proof
+                    type:
+                      type: record
+                      name: Proof
+                      doc: The receipt of a test restore.
+                      fields:
+                        - name: verdict
+                          type:
+                            type: enum
+                            name: ProofVerdict
+                            doc: 'How a test restore ended. PROVEN: the copy answered its probe. FAILED: the backup is damaged,
+                              or the copy did not answer. NOT_PROVEN: it could not be tried to the end, which says nothing
+                              about the backup.'
+                            symbols:
+                              - PROVEN
+                              - FAILED
+                              - NOT_PROVEN
+                          doc: How it ended.
+                        - name: backup
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Id of the backup. Null: it ended before one was chosen.'
+                          default: null
+                        - name: target
+                          type: string
+                          doc: Name of the target.
+                        - name: node
+                          type: string
+                          doc: The node that tried it.
+                        - name: dataAt
+                          type:
+                            - 'null'
+                            - type: long
+                              logicalType: timestamp-millis
+                          doc: 'Wall time of the backup''s data. Null: it ended before that was read.'
+                          default: null
+                        - name: at
+                          type:
+                            type: long
+                            logicalType: timestamp-millis
+                          doc: Wall time at which it ended.
+                        - name: bytes
+                          type: long
+                          doc: Size of what was restored, in bytes.
+                        - name: restoreTookNs
+                          type:
+                            - 'null'
+                            - long
+                          doc: 'How long the restore took, in nanoseconds. Null: it did not end.'
+                          default: null
+                        - name: answerTookNs
+                          type:
+                            - 'null'
+                            - long
+                          doc: 'From the start of the copy to its first answer, in nanoseconds. Null: it gave none.'
+                          default: null
+                        - name: detail
+                          type: string
+                          doc: What the probe said, or why there is no proof; without secrets.
+                    doc: The receipt.
+              - type: record
+                name: ProofFailed
+                doc: A proof failed, or could not be tried to its end.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: The guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: The node that got the order.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation that the order named.
+                  - name: order
+                    type: long
+                    doc: Number of the order.
+                  - name: proof
+                    type: Proof
+                    doc: The receipt.
             doc: 'What is said: one of the records this topic carries.'
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 5
-      x-derived-id: 1157844612
+      x-version: 6
+      x-derived-id: 1818526223
       schema:
         type: record
         name: ClusterEventsValue
@@ -4343,7 +4837,8 @@ components:
                               restart in place, relocation or error. RETENTION: what diverged is kept for so long, by the
                               guest''s specification. OPERATOR: a person asked for it. PROBE: the guest''s probe. TROUBLE:
                               what stays wrong needs a person, until it has been well for the settling time. ALERT: one live
-                              node sends each message; another is named if it fails or does not report.'
+                              node sends each message; another is named if it fails or does not report. BACKUP: a node that
+                              holds a replica and does not run the guest backs it up; backups are proven.'
                             symbols:
                               - R1_INCARNATION
                               - R6_SILENCE
@@ -4365,6 +4860,7 @@ components:
                               - PROBE
                               - TROUBLE
                               - ALERT
+                              - BACKUP
                           doc: The rule by which it was decided.
                         - name: input
                           type:
@@ -5554,6 +6050,44 @@ components:
                                           doc: Who executes its instructions.
                                   doc: 'The virtual machine that it is. Null: it is a command.'
                                   default: null
+                                - name: backup
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: BackupPolicy
+                                      doc: Where and how often a guest is backed up.
+                                      fields:
+                                        - name: to
+                                          type: string
+                                          doc: Name of the target. Its address and password are in a file on each node.
+                                        - name: everyMs
+                                          type: long
+                                          doc: Log time from one backup to the next, in milliseconds.
+                                        - name: keep
+                                          type:
+                                            type: record
+                                            name: BackupKeep
+                                            doc: For how long thinning at the target keeps one backup of each day, week and
+                                              month.
+                                            fields:
+                                              - name: dailyMs
+                                                type: long
+                                                doc: How far back each day keeps a backup, in milliseconds.
+                                              - name: weeklyMs
+                                                type: long
+                                                doc: How far back each week keeps a backup, in milliseconds.
+                                              - name: monthlyMs
+                                                type: long
+                                                doc: How far back each month keeps a backup, in milliseconds.
+                                          doc: What thinning at the target keeps.
+                                        - name: proveMs
+                                          type:
+                                            - 'null'
+                                            - long
+                                          doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
+                                          default: null
+                                  doc: 'Where and how often it is backed up. Null: never.'
+                                  default: null
                             doc: The guest's specification, as it was when this was decided.
                       - type: record
                         name: StopGuest
@@ -6360,7 +6894,8 @@ components:
                                       NODE: a node is not live, with what follows for its guests and copies. GUARD: a node
                                       has no guard. POOL: a node''s pool is not fit. COPIES: copies on a live node are late.
                                       GUEST: a guest waits, is in error or does not answer. REPLICATION: a guest''s replication
-                                      is paused or makes no snapshots.'
+                                      is paused or makes no snapshots. BACKUP: a guest''s backups are late, fail, are not
+                                      proven or can be deleted.'
                                     symbols:
                                       - CLUSTER
                                       - NODE
@@ -6369,6 +6904,7 @@ components:
                                       - COPIES
                                       - GUEST
                                       - REPLICATION
+                                      - BACKUP
                                   doc: What is wrong.
                                 - name: name
                                   type: string
@@ -6486,13 +7022,396 @@ components:
                                     is sent or given up.'
                                   default: null
                             doc: What became of it.
+                      - type: record
+                        name: BackupRequested
+                        doc: A person asked for a backup or a proof.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: request
+                            type:
+                              type: record
+                              name: BackupRequest
+                              doc: A person's command for a backup or a proof that has not ended yet.
+                              fields:
+                                - name: kind
+                                  type:
+                                    type: enum
+                                    name: BackupOrderKind
+                                    doc: 'What is to be done. MAKE: make a backup. PROVE: restore a backup, start the copy
+                                      and ask its probe.'
+                                    symbols:
+                                      - MAKE
+                                      - PROVE
+                                  doc: What was asked for.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command.
+                                - name: backup
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The id to prove, or its first digits. Null: the newest, or a backup was asked for.'
+                                  default: null
+                            doc: What was asked for.
+                          - name: who
+                            type: string
+                            doc: Who asked.
+                      - type: record
+                        name: MakeBackup
+                        doc: That incarnation of that node is to back up its replica, and to report on replica.reports.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: order
+                            type:
+                              type: record
+                              name: BackupOrder
+                              doc: A backup or a proof that one incarnation of one node is to carry out. A guest has at most
+                                one at a time.
+                              fields:
+                                - name: number
+                                  type: long
+                                  doc: Sequence of the decision that gave it.
+                                - name: kind
+                                  type: BackupOrderKind
+                                  doc: What is to be done.
+                                - name: node
+                                  type: string
+                                  doc: The node that is to do it.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: Any other incarnation ignores the order.
+                                - name: target
+                                  type: string
+                                  doc: Name of the target.
+                                - name: backup
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'MAKE: id of the newest backup at that target. PROVE: the id to prove, or its first
+                                    digits. Null: the log knows none.'
+                                  default: null
+                                - name: replica
+                                  type:
+                                    - 'null'
+                                    - Snapshot
+                                  doc: 'The node''s replica, which it reads unless it has a newer one by then. Null: the order
+                                    is for a proof.'
+                                  default: null
+                                - name: replicaAgeNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'How old that replica''s data was when this was decided, in nanoseconds. Null: the
+                                    order is for a proof.'
+                                  default: null
+                                - name: thorough
+                                  type: boolean
+                                  doc: 'MAKE: read all files, also those that look unchanged. PROVE: take a backup older than
+                                    the named one, if there is any.'
+                                - name: commandId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The command that asked for it. Null: it was due.'
+                                  default: null
+                            doc: The order.
+                      - type: record
+                        name: ProveBackup
+                        doc: That incarnation of that node is to restore a backup, to ask the probe of the copy, and to report
+                          on replica.reports.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: order
+                            type: BackupOrder
+                            doc: The order.
+                      - type: record
+                        name: BackupOrderWithdrawn
+                        doc: An order is void. What it was for is ordered again if it is still wanted.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: order
+                            type: long
+                            doc: Number of the order.
+                          - name: reason
+                            type: string
+                            doc: Why, for people.
+                      - type: record
+                        name: BackupWaiting
+                        doc: A backup or a proof is due or requested, and no node can do it.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: reason
+                            type: string
+                            doc: Why, for people.
+                      - type: record
+                        name: BackupLate
+                        doc: No backup was made for twice the interval.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                      - type: record
+                        name: BackupFiled
+                        doc: A backup was made.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: order
+                            type: long
+                            doc: Number of the order.
+                          - name: commandId
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The command that this ends. Null: it was due.'
+                            default: null
+                          - name: backup
+                            type:
+                              type: record
+                              name: Backup
+                              doc: A complete backup at a target.
+                              fields:
+                                - name: id
+                                  type: string
+                                  doc: The id of its restic snapshot, 64 hex digits.
+                                - name: target
+                                  type: string
+                                  doc: Name of the target.
+                                - name: node
+                                  type: string
+                                  doc: The node that made it.
+                                - name: replica
+                                  type: Snapshot
+                                  doc: The state of the volume that it holds.
+                                - name: dataAt
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: Wall time at which the volume had that state, for people.
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: Wall time at which it was complete, for people.
+                                - name: files
+                                  type: long
+                                  doc: Regular files of the volume.
+                                - name: bytes
+                                  type: long
+                                  doc: Size of their data in bytes.
+                                - name: added
+                                  type: long
+                                  doc: By how many bytes the repository grew.
+                                - name: first
+                                  type: boolean
+                                  doc: True if it was the first in its repository, so that it added everything.
+                                - name: tookNs
+                                  type: long
+                                  doc: How long it took, in nanoseconds.
+                                - name: engine
+                                  type: string
+                                  doc: The program that made it and its version.
+                                - name: remarks
+                                  type: string
+                                  doc: What the program wrote to its standard error, without secrets; may be empty.
+                            doc: The backup.
+                          - name: target
+                            type:
+                              - 'null'
+                              - type: record
+                                name: TargetFacts
+                                doc: What a node found out about a backup target.
+                                fields:
+                                  - name: refusesDeletion
+                                    type: boolean
+                                    doc: True if the node's own login was refused when it deleted.
+                                  - name: freeBytes
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Room that is left in bytes, as the target last noted it. Null: it notes none.'
+                                    default: null
+                                  - name: freeAt
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'When the target noted that. Null: it notes none.'
+                                    default: null
+                            doc: 'What the node found out about the target. Null: nothing.'
+                            default: null
+                      - type: record
+                        name: BackupFailureFiled
+                        doc: A backup was not made.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: order
+                            type: long
+                            doc: Number of the order.
+                          - name: commandId
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The command that this ends. Null: it was due.'
+                            default: null
+                          - name: failure
+                            type:
+                              type: record
+                              name: BackupFailure
+                              doc: Why a backup was not made.
+                              fields:
+                                - name: kind
+                                  type:
+                                    type: enum
+                                    name: BackupFailureKind
+                                    doc: 'Why a backup was not made. NOT_SET_UP: the node has no usable file for the target,
+                                      or no restic. UNREACHABLE: the target refuses connections or the login, or never answers.
+                                      FULL: the target has no room. WRONG_PASSWORD: the password does not open the repository.
+                                      NO_REPOSITORY: the repository is missing. SOURCE: the replica could not be read whole.
+                                      DAMAGED: what the target holds is missing or wrong. OTHER: anything else.'
+                                    symbols:
+                                      - NOT_SET_UP
+                                      - UNREACHABLE
+                                      - FULL
+                                      - WRONG_PASSWORD
+                                      - NO_REPOSITORY
+                                      - SOURCE
+                                      - DAMAGED
+                                      - OTHER
+                                  doc: What went wrong.
+                                - name: node
+                                  type: string
+                                  doc: The node that tried.
+                                - name: reason
+                                  type: string
+                                  doc: What happened and what to do, without secrets.
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: Wall time, for people.
+                            doc: Why not.
+                      - type: record
+                        name: ProofFiled
+                        doc: A proof has ended, with any verdict.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: order
+                            type: long
+                            doc: Number of the order.
+                          - name: commandId
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The command that this ends. Null: it was due.'
+                            default: null
+                          - name: proof
+                            type:
+                              type: record
+                              name: Proof
+                              doc: The receipt of a test restore.
+                              fields:
+                                - name: verdict
+                                  type:
+                                    type: enum
+                                    name: ProofVerdict
+                                    doc: 'How a test restore ended. PROVEN: the copy answered its probe. FAILED: the backup
+                                      is damaged, or the copy did not answer. NOT_PROVEN: it could not be tried to the end,
+                                      which says nothing about the backup.'
+                                    symbols:
+                                      - PROVEN
+                                      - FAILED
+                                      - NOT_PROVEN
+                                  doc: How it ended.
+                                - name: backup
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Id of the backup. Null: it ended before one was chosen.'
+                                  default: null
+                                - name: target
+                                  type: string
+                                  doc: Name of the target.
+                                - name: node
+                                  type: string
+                                  doc: The node that tried it.
+                                - name: dataAt
+                                  type:
+                                    - 'null'
+                                    - type: long
+                                      logicalType: timestamp-millis
+                                  doc: 'Wall time of the backup''s data. Null: it ended before that was read.'
+                                  default: null
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: Wall time at which it ended.
+                                - name: bytes
+                                  type: long
+                                  doc: Size of what was restored, in bytes.
+                                - name: restoreTookNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'How long the restore took, in nanoseconds. Null: it did not end.'
+                                  default: null
+                                - name: answerTookNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'From the start of the copy to its first answer, in nanoseconds. Null: it gave none.'
+                                  default: null
+                                - name: detail
+                                  type: string
+                                  doc: What the probe said, or why there is no proof; without secrets.
+                            doc: Its receipt.
+                      - type: record
+                        name: BackupRequestGivenUp
+                        doc: A request for a backup or a proof ends without a result.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: commandId
+                            type: string
+                            doc: Id of the command.
+                          - name: reason
+                            type: string
+                            doc: Why, and what to do.
+                      - type: record
+                        name: BackupRulesFailed
+                        doc: The rules for a guest's backups failed. Its order is void, and they rest for an hour so that
+                          other decisions go on.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The guest.
+                          - name: reason
+                            type: string
+                            doc: The kind of error.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 5
-      x-derived-id: 1086087388
+      x-version: 6
+      x-derived-id: 1521141906
       schema:
         type: record
         name: ClusterStateValue
@@ -6821,7 +7740,8 @@ components:
                                               a cold start. NODE: a node is not live, with what follows for its guests and
                                               copies. GUARD: a node has no guard. POOL: a node''s pool is not fit. COPIES:
                                               copies on a live node are late. GUEST: a guest waits, is in error or does not
-                                              answer. REPLICATION: a guest''s replication is paused or makes no snapshots.'
+                                              answer. REPLICATION: a guest''s replication is paused or makes no snapshots.
+                                              BACKUP: a guest''s backups are late, fail, are not proven or can be deleted.'
                                             symbols:
                                               - CLUSTER
                                               - NODE
@@ -6830,6 +7750,7 @@ components:
                                               - COPIES
                                               - GUEST
                                               - REPLICATION
+                                              - BACKUP
                                           doc: What is wrong.
                                         - name: name
                                           type: string
@@ -7008,8 +7929,8 @@ components:
                       - 'null'
                       - type: record
                         name: AlertClock
-                        doc: Log time for alerts and claims. It runs only while alerts are on, something is claimed or a message
-                          is unsent.
+                        doc: Log time for alerts, claims and backups. It runs only while alerts are on, something is claimed,
+                          a message is unsent or a guest has backups.
                         fields:
                           - name: nowNs
                             type: long
@@ -7820,6 +8741,43 @@ components:
                                   doc: Who executes its instructions.
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
+                        - name: backup
+                          type:
+                            - 'null'
+                            - type: record
+                              name: BackupPolicy
+                              doc: Where and how often a guest is backed up.
+                              fields:
+                                - name: to
+                                  type: string
+                                  doc: Name of the target. Its address and password are in a file on each node.
+                                - name: everyMs
+                                  type: long
+                                  doc: Log time from one backup to the next, in milliseconds.
+                                - name: keep
+                                  type:
+                                    type: record
+                                    name: BackupKeep
+                                    doc: For how long thinning at the target keeps one backup of each day, week and month.
+                                    fields:
+                                      - name: dailyMs
+                                        type: long
+                                        doc: How far back each day keeps a backup, in milliseconds.
+                                      - name: weeklyMs
+                                        type: long
+                                        doc: How far back each week keeps a backup, in milliseconds.
+                                      - name: monthlyMs
+                                        type: long
+                                        doc: How far back each month keeps a backup, in milliseconds.
+                                  doc: What thinning at the target keeps.
+                                - name: proveMs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
+                                  default: null
+                          doc: 'Where and how often it is backed up. Null: never.'
+                          default: null
                     doc: Its specification in force.
                   - name: requested
                     type: RequestedState
@@ -8308,12 +9266,442 @@ components:
                                   default: null
                           doc: What diverged on any node and is kept there, oldest first.
                     doc: How its volume is being copied, and what diverged.
+                  - name: backups
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Backups
+                        doc: A guest's backups as the log shows them. All of them are on cluster.events.
+                        fields:
+                          - name: order
+                            type:
+                              - 'null'
+                              - type: record
+                                name: BackupOrder
+                                doc: A backup or a proof that one incarnation of one node is to carry out. A guest has at
+                                  most one at a time.
+                                fields:
+                                  - name: number
+                                    type: long
+                                    doc: Sequence of the decision that gave it.
+                                  - name: kind
+                                    type:
+                                      type: enum
+                                      name: BackupOrderKind
+                                      doc: 'What is to be done. MAKE: make a backup. PROVE: restore a backup, start the copy
+                                        and ask its probe.'
+                                      symbols:
+                                        - MAKE
+                                        - PROVE
+                                    doc: What is to be done.
+                                  - name: node
+                                    type: string
+                                    doc: The node that is to do it.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: Any other incarnation ignores the order.
+                                  - name: target
+                                    type: string
+                                    doc: Name of the target.
+                                  - name: backup
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'MAKE: id of the newest backup at that target. PROVE: the id to prove, or its first
+                                      digits. Null: the log knows none.'
+                                    default: null
+                                  - name: replica
+                                    type:
+                                      - 'null'
+                                      - Snapshot
+                                    doc: 'The node''s replica, which it reads unless it has a newer one by then. Null: the
+                                      order is for a proof.'
+                                    default: null
+                                  - name: replicaAgeNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'How old that replica''s data was when this was decided, in nanoseconds. Null: the
+                                      order is for a proof.'
+                                    default: null
+                                  - name: thorough
+                                    type: boolean
+                                    doc: 'MAKE: read all files, also those that look unchanged. PROVE: take a backup older
+                                      than the named one, if there is any.'
+                                  - name: commandId
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'The command that asked for it. Null: it was due.'
+                                    default: null
+                            doc: 'The order that is under way. Null: there is none.'
+                            default: null
+                          - name: progress
+                            type:
+                              - 'null'
+                              - type: record
+                                name: BackupProgress
+                                doc: How far an order is.
+                                fields:
+                                  - name: step
+                                    type: string
+                                    doc: What the node does now, for people.
+                                  - name: done
+                                    type: long
+                                    doc: Bytes that are done.
+                                  - name: total
+                                    type: long
+                                    doc: Bytes in all; 0 if that is not known.
+                            doc: 'How far that order is. Null: it has not been reported on.'
+                            default: null
+                          - name: request
+                            type:
+                              - 'null'
+                              - type: record
+                                name: BackupRequest
+                                doc: A person's command for a backup or a proof that has not ended yet.
+                                fields:
+                                  - name: kind
+                                    type: BackupOrderKind
+                                    doc: What was asked for.
+                                  - name: commandId
+                                    type: string
+                                    doc: Id of the command.
+                                  - name: backup
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'The id to prove, or its first digits. Null: the newest, or a backup was asked for.'
+                                    default: null
+                            doc: 'What a person asked for. Null: nothing.'
+                            default: null
+                          - name: waiting
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why something that is due or requested cannot be ordered. Null: nothing waits.'
+                            default: null
+                          - name: late
+                            type: boolean
+                            doc: True if no backup was made for twice the interval.
+                          - name: recent
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: Backup
+                                doc: A complete backup at a target.
+                                fields:
+                                  - name: id
+                                    type: string
+                                    doc: The id of its restic snapshot, 64 hex digits.
+                                  - name: target
+                                    type: string
+                                    doc: Name of the target.
+                                  - name: node
+                                    type: string
+                                    doc: The node that made it.
+                                  - name: replica
+                                    type: Snapshot
+                                    doc: The state of the volume that it holds.
+                                  - name: dataAt
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: Wall time at which the volume had that state, for people.
+                                  - name: at
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: Wall time at which it was complete, for people.
+                                  - name: files
+                                    type: long
+                                    doc: Regular files of the volume.
+                                  - name: bytes
+                                    type: long
+                                    doc: Size of their data in bytes.
+                                  - name: added
+                                    type: long
+                                    doc: By how many bytes the repository grew.
+                                  - name: first
+                                    type: boolean
+                                    doc: True if it was the first in its repository, so that it added everything.
+                                  - name: tookNs
+                                    type: long
+                                    doc: How long it took, in nanoseconds.
+                                  - name: engine
+                                    type: string
+                                    doc: The program that made it and its version.
+                                  - name: remarks
+                                    type: string
+                                    doc: What the program wrote to its standard error, without secrets; may be empty.
+                            doc: The newest backups at the present target, oldest first, at most 8.
+                          - name: failure
+                            type:
+                              - 'null'
+                              - type: record
+                                name: BackupFailure
+                                doc: Why a backup was not made.
+                                fields:
+                                  - name: kind
+                                    type:
+                                      type: enum
+                                      name: BackupFailureKind
+                                      doc: 'Why a backup was not made. NOT_SET_UP: the node has no usable file for the target,
+                                        or no restic. UNREACHABLE: the target refuses connections or the login, or never answers.
+                                        FULL: the target has no room. WRONG_PASSWORD: the password does not open the repository.
+                                        NO_REPOSITORY: the repository is missing. SOURCE: the replica could not be read whole.
+                                        DAMAGED: what the target holds is missing or wrong. OTHER: anything else.'
+                                      symbols:
+                                        - NOT_SET_UP
+                                        - UNREACHABLE
+                                        - FULL
+                                        - WRONG_PASSWORD
+                                        - NO_REPOSITORY
+                                        - SOURCE
+                                        - DAMAGED
+                                        - OTHER
+                                    doc: What went wrong.
+                                  - name: node
+                                    type: string
+                                    doc: The node that tried.
+                                  - name: reason
+                                    type: string
+                                    doc: What happened and what to do, without secrets.
+                                  - name: at
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: Wall time, for people.
+                            doc: 'Why the last attempt failed. Null: it made a backup, or there was none.'
+                            default: null
+                          - name: proven
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Proof
+                                doc: The receipt of a test restore.
+                                fields:
+                                  - name: verdict
+                                    type:
+                                      type: enum
+                                      name: ProofVerdict
+                                      doc: 'How a test restore ended. PROVEN: the copy answered its probe. FAILED: the backup
+                                        is damaged, or the copy did not answer. NOT_PROVEN: it could not be tried to the end,
+                                        which says nothing about the backup.'
+                                      symbols:
+                                        - PROVEN
+                                        - FAILED
+                                        - NOT_PROVEN
+                                    doc: How it ended.
+                                  - name: backup
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Id of the backup. Null: it ended before one was chosen.'
+                                    default: null
+                                  - name: target
+                                    type: string
+                                    doc: Name of the target.
+                                  - name: node
+                                    type: string
+                                    doc: The node that tried it.
+                                  - name: dataAt
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'Wall time of the backup''s data. Null: it ended before that was read.'
+                                    default: null
+                                  - name: at
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: Wall time at which it ended.
+                                  - name: bytes
+                                    type: long
+                                    doc: Size of what was restored, in bytes.
+                                  - name: restoreTookNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'How long the restore took, in nanoseconds. Null: it did not end.'
+                                    default: null
+                                  - name: answerTookNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'From the start of the copy to its first answer, in nanoseconds. Null: it gave none.'
+                                    default: null
+                                  - name: detail
+                                    type: string
+                                    doc: What the probe said, or why there is no proof; without secrets.
+                            doc: 'The newest proof that passed. Null: there is none.'
+                            default: null
+                          - name: unproven
+                            type:
+                              - 'null'
+                              - Proof
+                            doc: 'The last proof, if it did not pass; a failed one stays until one passes. Null: there is
+                              none.'
+                            default: null
+                          - name: target
+                            type:
+                              - 'null'
+                              - type: record
+                                name: TargetFacts
+                                doc: What a node found out about a backup target.
+                                fields:
+                                  - name: refusesDeletion
+                                    type: boolean
+                                    doc: True if the node's own login was refused when it deleted.
+                                  - name: freeBytes
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Room that is left in bytes, as the target last noted it. Null: it notes none.'
+                                    default: null
+                                  - name: freeAt
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'When the target noted that. Null: it notes none.'
+                                    default: null
+                            doc: 'What is known of the target. Null: no node has reached it.'
+                            default: null
+                          - name: times
+                            type:
+                              - 'null'
+                              - type: record
+                                name: BackupTimes
+                                doc: What the next order for a guest's backups is decided by.
+                                fields:
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Since when the guest is backed up to its present target, in nanoseconds of the AlertClock.
+                                  - name: replicasNs
+                                    type:
+                                      type: map
+                                      values: long
+                                    doc: Per node, when the volume had the state of its replica, in nanoseconds of the AlertClock.
+                                  - name: orderedNs
+                                    type: long
+                                    doc: When the last order was given, in nanoseconds of the AlertClock.
+                                  - name: heardNs
+                                    type: long
+                                    doc: When that order was given or last reported on, in nanoseconds of the AlertClock.
+                                  - name: madeNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When the newest backup was ordered, in nanoseconds of the AlertClock. Null: there
+                                      is none.'
+                                    default: null
+                                  - name: thoroughNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When the newest backup that read all files was ordered, in nanoseconds of the AlertClock.
+                                      Null: there is none.'
+                                    default: null
+                                  - name: makeRetry
+                                    type:
+                                      - 'null'
+                                      - type: record
+                                        name: BackupRetry
+                                        doc: Attempts at a backup or a proof that came to nothing.
+                                        fields:
+                                          - name: count
+                                            type: int
+                                            doc: How many in a row.
+                                          - name: atNs
+                                            type: long
+                                            doc: When the last one ended, in nanoseconds of the AlertClock.
+                                          - name: nodes
+                                            type:
+                                              type: array
+                                              items: string
+                                            doc: The nodes that tried, the most recent last.
+                                    doc: 'Attempts since the newest backup. Null: none has failed.'
+                                    default: null
+                                  - name: provedNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When the last regular proof that passed or failed was ordered, in nanoseconds of
+                                      the AlertClock. Null: there is none.'
+                                    default: null
+                                  - name: verdicts
+                                    type: int
+                                    doc: How many regular proofs have passed or failed.
+                                  - name: proofRetry
+                                    type:
+                                      - 'null'
+                                      - BackupRetry
+                                    doc: 'Proofs since then that could not be tried to their end. Null: there are none.'
+                                    default: null
+                                  - name: unprovenSinceNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When the first of those ended, in nanoseconds of the AlertClock. Null: there are
+                                      none.'
+                                    default: null
+                                  - name: bad
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Ids of the recent backups whose own proof failed.
+                                  - name: suspect
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Id of the backup that was the newest when a proof failed; the next one is proven
+                                      at once. Null: no proof has failed since one passed.'
+                                    default: null
+                                  - name: request
+                                    type:
+                                      - 'null'
+                                      - type: record
+                                        name: BackupWait
+                                        doc: What a person's request waits for.
+                                        fields:
+                                          - name: sinceNs
+                                            type: long
+                                            doc: Since when it waits for an order, in nanoseconds of the AlertClock.
+                                          - name: asked
+                                            type:
+                                              - 'null'
+                                              - Runner
+                                            doc: 'The run that was told to take a snapshot for it. Null: none was.'
+                                            default: null
+                                          - name: needs
+                                            type:
+                                              - 'null'
+                                              - Snapshot
+                                            doc: 'The backup must hold at least this snapshot. Null: it is not known yet,
+                                              or a proof was asked for.'
+                                            default: null
+                                    doc: 'What the open request waits for. Null: there is none.'
+                                    default: null
+                                  - name: restUntilNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Until when nothing is ordered after an internal error, in nanoseconds of the AlertClock.
+                                      Null: there was none.'
+                                    default: null
+                            doc: 'What the next order is decided by. Null: the guest is not backed up.'
+                            default: null
+                    doc: 'Its backups. Null: it has none.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 5
-      x-derived-id: 1296316811
+      x-version: 6
+      x-derived-id: 1248039334
       schema:
         type: record
         name: AuditJournalValue
@@ -8419,7 +9807,8 @@ components:
                                     relocation or error. RETENTION: what diverged is kept for so long, by the guest''s specification.
                                     OPERATOR: a person asked for it. PROBE: the guest''s probe. TROUBLE: what stays wrong
                                     needs a person, until it has been well for the settling time. ALERT: one live node sends
-                                    each message; another is named if it fails or does not report.'
+                                    each message; another is named if it fails or does not report. BACKUP: a node that holds
+                                    a replica and does not run the guest backs it up; backups are proven.'
                                   symbols:
                                     - R1_INCARNATION
                                     - R6_SILENCE
@@ -8441,6 +9830,7 @@ components:
                                     - PROBE
                                     - TROUBLE
                                     - ALERT
+                                    - BACKUP
                                 doc: The rule by which it was decided.
                               - name: input
                                 type: Position
@@ -9643,6 +11033,44 @@ components:
                                                 doc: Who executes its instructions.
                                         doc: 'The virtual machine that it is. Null: it is a command.'
                                         default: null
+                                      - name: backup
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: BackupPolicy
+                                            doc: Where and how often a guest is backed up.
+                                            fields:
+                                              - name: to
+                                                type: string
+                                                doc: Name of the target. Its address and password are in a file on each node.
+                                              - name: everyMs
+                                                type: long
+                                                doc: Log time from one backup to the next, in milliseconds.
+                                              - name: keep
+                                                type:
+                                                  type: record
+                                                  name: BackupKeep
+                                                  doc: For how long thinning at the target keeps one backup of each day, week
+                                                    and month.
+                                                  fields:
+                                                    - name: dailyMs
+                                                      type: long
+                                                      doc: How far back each day keeps a backup, in milliseconds.
+                                                    - name: weeklyMs
+                                                      type: long
+                                                      doc: How far back each week keeps a backup, in milliseconds.
+                                                    - name: monthlyMs
+                                                      type: long
+                                                      doc: How far back each month keeps a backup, in milliseconds.
+                                                doc: What thinning at the target keeps.
+                                              - name: proveMs
+                                                type:
+                                                  - 'null'
+                                                  - long
+                                                doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
+                                                default: null
+                                        doc: 'Where and how often it is backed up. Null: never.'
+                                        default: null
                                   doc: The guest's specification, as it was when this was decided.
                             - type: record
                               name: StopGuest
@@ -10452,7 +11880,8 @@ components:
                                             cold start. NODE: a node is not live, with what follows for its guests and copies.
                                             GUARD: a node has no guard. POOL: a node''s pool is not fit. COPIES: copies on
                                             a live node are late. GUEST: a guest waits, is in error or does not answer. REPLICATION:
-                                            a guest''s replication is paused or makes no snapshots.'
+                                            a guest''s replication is paused or makes no snapshots. BACKUP: a guest''s backups
+                                            are late, fail, are not proven or can be deleted.'
                                           symbols:
                                             - CLUSTER
                                             - NODE
@@ -10461,6 +11890,7 @@ components:
                                             - COPIES
                                             - GUEST
                                             - REPLICATION
+                                            - BACKUP
                                         doc: What is wrong.
                                       - name: name
                                         type: string
@@ -10580,6 +12010,392 @@ components:
                                           is sent or given up.'
                                         default: null
                                   doc: What became of it.
+                            - type: record
+                              name: BackupRequested
+                              doc: A person asked for a backup or a proof.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: request
+                                  type:
+                                    type: record
+                                    name: BackupRequest
+                                    doc: A person's command for a backup or a proof that has not ended yet.
+                                    fields:
+                                      - name: kind
+                                        type:
+                                          type: enum
+                                          name: BackupOrderKind
+                                          doc: 'What is to be done. MAKE: make a backup. PROVE: restore a backup, start the
+                                            copy and ask its probe.'
+                                          symbols:
+                                            - MAKE
+                                            - PROVE
+                                        doc: What was asked for.
+                                      - name: commandId
+                                        type: string
+                                        doc: Id of the command.
+                                      - name: backup
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'The id to prove, or its first digits. Null: the newest, or a backup was asked
+                                          for.'
+                                        default: null
+                                  doc: What was asked for.
+                                - name: who
+                                  type: string
+                                  doc: Who asked.
+                            - type: record
+                              name: MakeBackup
+                              doc: That incarnation of that node is to back up its replica, and to report on replica.reports.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: order
+                                  type:
+                                    type: record
+                                    name: BackupOrder
+                                    doc: A backup or a proof that one incarnation of one node is to carry out. A guest has
+                                      at most one at a time.
+                                    fields:
+                                      - name: number
+                                        type: long
+                                        doc: Sequence of the decision that gave it.
+                                      - name: kind
+                                        type: BackupOrderKind
+                                        doc: What is to be done.
+                                      - name: node
+                                        type: string
+                                        doc: The node that is to do it.
+                                      - name: incarnation
+                                        type: Incarnation
+                                        doc: Any other incarnation ignores the order.
+                                      - name: target
+                                        type: string
+                                        doc: Name of the target.
+                                      - name: backup
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'MAKE: id of the newest backup at that target. PROVE: the id to prove, or its
+                                          first digits. Null: the log knows none.'
+                                        default: null
+                                      - name: replica
+                                        type:
+                                          - 'null'
+                                          - Snapshot
+                                        doc: 'The node''s replica, which it reads unless it has a newer one by then. Null:
+                                          the order is for a proof.'
+                                        default: null
+                                      - name: replicaAgeNs
+                                        type:
+                                          - 'null'
+                                          - long
+                                        doc: 'How old that replica''s data was when this was decided, in nanoseconds. Null:
+                                          the order is for a proof.'
+                                        default: null
+                                      - name: thorough
+                                        type: boolean
+                                        doc: 'MAKE: read all files, also those that look unchanged. PROVE: take a backup older
+                                          than the named one, if there is any.'
+                                      - name: commandId
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'The command that asked for it. Null: it was due.'
+                                        default: null
+                                  doc: The order.
+                            - type: record
+                              name: ProveBackup
+                              doc: That incarnation of that node is to restore a backup, to ask the probe of the copy, and
+                                to report on replica.reports.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: order
+                                  type: BackupOrder
+                                  doc: The order.
+                            - type: record
+                              name: BackupOrderWithdrawn
+                              doc: An order is void. What it was for is ordered again if it is still wanted.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: order
+                                  type: long
+                                  doc: Number of the order.
+                                - name: reason
+                                  type: string
+                                  doc: Why, for people.
+                            - type: record
+                              name: BackupWaiting
+                              doc: A backup or a proof is due or requested, and no node can do it.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: reason
+                                  type: string
+                                  doc: Why, for people.
+                            - type: record
+                              name: BackupLate
+                              doc: No backup was made for twice the interval.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                            - type: record
+                              name: BackupFiled
+                              doc: A backup was made.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: order
+                                  type: long
+                                  doc: Number of the order.
+                                - name: commandId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The command that this ends. Null: it was due.'
+                                  default: null
+                                - name: backup
+                                  type:
+                                    type: record
+                                    name: Backup
+                                    doc: A complete backup at a target.
+                                    fields:
+                                      - name: id
+                                        type: string
+                                        doc: The id of its restic snapshot, 64 hex digits.
+                                      - name: target
+                                        type: string
+                                        doc: Name of the target.
+                                      - name: node
+                                        type: string
+                                        doc: The node that made it.
+                                      - name: replica
+                                        type: Snapshot
+                                        doc: The state of the volume that it holds.
+                                      - name: dataAt
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: Wall time at which the volume had that state, for people.
+                                      - name: at
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: Wall time at which it was complete, for people.
+                                      - name: files
+                                        type: long
+                                        doc: Regular files of the volume.
+                                      - name: bytes
+                                        type: long
+                                        doc: Size of their data in bytes.
+                                      - name: added
+                                        type: long
+                                        doc: By how many bytes the repository grew.
+                                      - name: first
+                                        type: boolean
+                                        doc: True if it was the first in its repository, so that it added everything.
+                                      - name: tookNs
+                                        type: long
+                                        doc: How long it took, in nanoseconds.
+                                      - name: engine
+                                        type: string
+                                        doc: The program that made it and its version.
+                                      - name: remarks
+                                        type: string
+                                        doc: What the program wrote to its standard error, without secrets; may be empty.
+                                  doc: The backup.
+                                - name: target
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: TargetFacts
+                                      doc: What a node found out about a backup target.
+                                      fields:
+                                        - name: refusesDeletion
+                                          type: boolean
+                                          doc: True if the node's own login was refused when it deleted.
+                                        - name: freeBytes
+                                          type:
+                                            - 'null'
+                                            - long
+                                          doc: 'Room that is left in bytes, as the target last noted it. Null: it notes none.'
+                                          default: null
+                                        - name: freeAt
+                                          type:
+                                            - 'null'
+                                            - type: long
+                                              logicalType: timestamp-millis
+                                          doc: 'When the target noted that. Null: it notes none.'
+                                          default: null
+                                  doc: 'What the node found out about the target. Null: nothing.'
+                                  default: null
+                            - type: record
+                              name: BackupFailureFiled
+                              doc: A backup was not made.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: order
+                                  type: long
+                                  doc: Number of the order.
+                                - name: commandId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The command that this ends. Null: it was due.'
+                                  default: null
+                                - name: failure
+                                  type:
+                                    type: record
+                                    name: BackupFailure
+                                    doc: Why a backup was not made.
+                                    fields:
+                                      - name: kind
+                                        type:
+                                          type: enum
+                                          name: BackupFailureKind
+                                          doc: 'Why a backup was not made. NOT_SET_UP: the node has no usable file for the
+                                            target, or no restic. UNREACHABLE: the target refuses connections or the login,
+                                            or never answers. FULL: the target has no room. WRONG_PASSWORD: the password does
+                                            not open the repository. NO_REPOSITORY: the repository is missing. SOURCE: the
+                                            replica could not be read whole. DAMAGED: what the target holds is missing or
+                                            wrong. OTHER: anything else.'
+                                          symbols:
+                                            - NOT_SET_UP
+                                            - UNREACHABLE
+                                            - FULL
+                                            - WRONG_PASSWORD
+                                            - NO_REPOSITORY
+                                            - SOURCE
+                                            - DAMAGED
+                                            - OTHER
+                                        doc: What went wrong.
+                                      - name: node
+                                        type: string
+                                        doc: The node that tried.
+                                      - name: reason
+                                        type: string
+                                        doc: What happened and what to do, without secrets.
+                                      - name: at
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: Wall time, for people.
+                                  doc: Why not.
+                            - type: record
+                              name: ProofFiled
+                              doc: A proof has ended, with any verdict.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: order
+                                  type: long
+                                  doc: Number of the order.
+                                - name: commandId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The command that this ends. Null: it was due.'
+                                  default: null
+                                - name: proof
+                                  type:
+                                    type: record
+                                    name: Proof
+                                    doc: The receipt of a test restore.
+                                    fields:
+                                      - name: verdict
+                                        type:
+                                          type: enum
+                                          name: ProofVerdict
+                                          doc: 'How a test restore ended. PROVEN: the copy answered its probe. FAILED: the
+                                            backup is damaged, or the copy did not answer. NOT_PROVEN: it could not be tried
+                                            to the end, which says nothing about the backup.'
+                                          symbols:
+                                            - PROVEN
+                                            - FAILED
+                                            - NOT_PROVEN
+                                        doc: How it ended.
+                                      - name: backup
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Id of the backup. Null: it ended before one was chosen.'
+                                        default: null
+                                      - name: target
+                                        type: string
+                                        doc: Name of the target.
+                                      - name: node
+                                        type: string
+                                        doc: The node that tried it.
+                                      - name: dataAt
+                                        type:
+                                          - 'null'
+                                          - type: long
+                                            logicalType: timestamp-millis
+                                        doc: 'Wall time of the backup''s data. Null: it ended before that was read.'
+                                        default: null
+                                      - name: at
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: Wall time at which it ended.
+                                      - name: bytes
+                                        type: long
+                                        doc: Size of what was restored, in bytes.
+                                      - name: restoreTookNs
+                                        type:
+                                          - 'null'
+                                          - long
+                                        doc: 'How long the restore took, in nanoseconds. Null: it did not end.'
+                                        default: null
+                                      - name: answerTookNs
+                                        type:
+                                          - 'null'
+                                          - long
+                                        doc: 'From the start of the copy to its first answer, in nanoseconds. Null: it gave
+                                          none.'
+                                        default: null
+                                      - name: detail
+                                        type: string
+                                        doc: What the probe said, or why there is no proof; without secrets.
+                                  doc: Its receipt.
+                            - type: record
+                              name: BackupRequestGivenUp
+                              doc: A request for a backup or a proof ends without a result.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command.
+                                - name: reason
+                                  type: string
+                                  doc: Why, and what to do.
+                            - type: record
+                              name: BackupRulesFailed
+                              doc: The rules for a guest's backups failed. Its order is void, and they rest for an hour so
+                                that other decisions go on.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The guest.
+                                - name: reason
+                                  type: string
+                                  doc: The kind of error.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -125,12 +125,12 @@ public final class TopicCatalogue {
             "replica.reports",
             "the guest",
             "the replication service of each node",
-            "What became of snapshots, replicas and volumes.",
+            "What became of snapshots, replicas, volumes and backups.",
             false,
             false,
             List.of("SnapshotTaken", "SnapshotDropped", "Replicated", "ReplicationFailed", "ReplicaPromoted",
                     "PromoteFailed", "SetAsideDone", "SetAsideFailed", "DropAsideDone", "DropAsideFailed",
-                    "TransferUnderWay"),
+                    "TransferUnderWay", "BackupUnderWay", "BackupMade", "BackupFailed", "BackupProven", "ProofFailed"),
             Duration.ofDays(7),
             byWriter(all(), INPUT_BYTES));
 

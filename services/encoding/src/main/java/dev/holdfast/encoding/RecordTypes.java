@@ -4,6 +4,7 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.message.AlertReport;
+import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
@@ -25,7 +26,7 @@ final class RecordTypes {
     static final List<Class<?>> ALL = Stream.of(
                     NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, GuestSpecChange.class, OperatorCommand.class,
                     GuestEvent.GuestCommand.class, GuestReport.class, FenceNode.class, FenceReport.class, AlertReport.class,
-                    GuestEvent.ReplicaCommand.class, ReplicaReport.class, Decision.class, ClusterView.class,
+                    GuestEvent.ReplicaCommand.class, ReplicaReport.class, BackupReport.class, Decision.class, ClusterView.class,
                     Progress.class, JournalHead.class, NodeState.class, GuestState.class, JournalEntry.class, DeadLetter.class)
             .flatMap(RecordTypes::records)
             .toList();

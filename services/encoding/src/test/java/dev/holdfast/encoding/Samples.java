@@ -1,5 +1,7 @@
 package dev.holdfast.encoding;
 
+import dev.holdfast.core.guest.BackupKeep;
+import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.FreezeHook;
 import dev.holdfast.core.guest.GuestNetwork;
@@ -82,7 +84,7 @@ final class Samples {
         } else if (type == PoolHealth.class) {
             return poolHealth();
         } else if (type == GuestSpec.class) {
-            return guestSpec();
+            return guestSpec().backedUp(random.nextBoolean() ? null : backupPolicy());
         }
         return null;
     }
@@ -93,6 +95,11 @@ final class Samples {
                 text(), PoolState.values()[random.nextInt(PoolState.values().length)], size,
                 size == 0 ? 0 : random.nextLong(size), random.nextInt(100),
                 random.nextBoolean() ? null : Instant.ofEpochMilli(random.nextLong(2_000_000_000_000L)), text());
+    }
+
+    private BackupPolicy backupPolicy() {
+        return new BackupPolicy(
+                "vault", millis(10_000, 1_000_000_000), BackupKeep.DEFAULT, random.nextBoolean() ? null : millis(10_000, 1_000_000_000));
     }
 
     private FreezeHook freezeHook() {

@@ -4,6 +4,7 @@ import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt.Asked;
 import dev.holdfast.audit.receipt.Receipt.Kept;
 import dev.holdfast.core.event.AttentionEvent;
+import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
@@ -235,6 +236,7 @@ public final class Receipts {
                     GuestEvent.AsideDropped _, GuestEvent.SetAside _, GuestEvent.VolumeSetAside _,
                     GuestEvent.ReplicationPaused _, GuestEvent.ReplicationResumed _, NodeEvent.BeatRefused _,
                     NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _ -> false;
+            case BackupEvent _ -> false;
             case GuestEvent about -> about.guest().equals(guest);
             case NodeEvent about -> ranOn.test(about.node());
             case ClusterEvent.CommandAnswered answer -> answer.target().equals(guest);

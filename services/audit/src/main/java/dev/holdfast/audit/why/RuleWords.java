@@ -32,6 +32,7 @@ public final class RuleWords {
             case POOL -> "the health and free space of the node's pool";
             case TROUBLE -> "what stays wrong needs a person; a trouble or a claim ends when its subject has been well "
                     + "for the settling time";
+            case BACKUP -> "a node that holds a replica and does not run the guest backs it up; a test restore proves a backup";
             case ALERT -> "one live node sends each alert; another is named if it fails or does not report within 60 s";
         };
     }

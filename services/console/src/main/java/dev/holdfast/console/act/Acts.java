@@ -77,7 +77,7 @@ public final class Acts {
             case GUEST -> Stream.of(Act.CLEAR, Act.ACCEPT_LOSS);
             case COPIES -> Stream.of(Act.RESUME);
             case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
-            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK -> Stream.empty();
+            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, BACKUP -> Stream.empty();
         };
         return buttons(
                 reading,
@@ -89,7 +89,7 @@ public final class Acts {
     /** What a person claims who works on that finding. */
     public static Subject subjectOf(Finding finding) {
         return switch (finding.area()) {
-            case GUEST, COPIES -> Subject.guest(finding.subject());
+            case GUEST, COPIES, BACKUP -> Subject.guest(finding.subject());
             case NODE, GUARD, POOL, DISK, CLOCK -> Subject.node(finding.subject());
             case LOG, MAJORITY -> Subject.CLUSTER;
         };

@@ -25,7 +25,9 @@ public record TroubleId(Kind kind, String name) {
         /** A guest waits, is in error or does not answer. */
         GUEST,
         /** A guest's replication is paused or makes no snapshots. */
-        REPLICATION
+        REPLICATION,
+        /** A guest's backups are late, fail, are not proven or can be deleted. */
+        BACKUP
     }
 
     /** What a person claims who works on it. */
@@ -33,7 +35,7 @@ public record TroubleId(Kind kind, String name) {
         return switch (kind) {
             case CLUSTER -> Subject.CLUSTER;
             case NODE, GUARD, POOL, COPIES -> Subject.node(name);
-            case GUEST, REPLICATION -> name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
+            case GUEST, REPLICATION, BACKUP -> name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
         };
     }
 
@@ -49,6 +51,7 @@ public record TroubleId(Kind kind, String name) {
             case COPIES -> "the copies on node " + name;
             case GUEST -> guest;
             case REPLICATION -> "the replication of " + guest;
+            case BACKUP -> "the backups of " + guest;
         };
     }
 }

@@ -16,10 +16,11 @@ import java.util.Optional;
  * @param proven the newest proof that passed; null for none
  * @param unproven the last proof, if it did not pass; a failed one stays until one passes
  * @param target null until a node has reached it
+ * @param times what the next order is decided by; null if the guest is not backed up
  */
 public record Backups(
         BackupOrder order, BackupProgress progress, BackupRequest request, String waiting, boolean late, List<Backup> recent,
-        BackupFailure failure, Proof proven, Proof unproven, TargetFacts target) {
+        BackupFailure failure, Proof proven, Proof unproven, TargetFacts target, BackupTimes times) {
 
     public static final int RECENT_KEPT = 8;
 
@@ -27,6 +28,23 @@ public record Backups(
 
     public Backups {
         recent = List.copyOf(recent);
+    }
+
+    /** Without times. */
+    public Backups(
+            BackupOrder order, BackupProgress progress, BackupRequest request, String waiting, boolean late, List<Backup> recent,
+            BackupFailure failure, Proof proven, Proof unproven, TargetFacts target) {
+        this(order, progress, request, waiting, late, recent, failure, proven, unproven, target, null);
+    }
+
+    /** Whether the last proof of that backup failed. */
+    public boolean hasFailedItsProof(Backup backup) {
+        return times != null && times.bad().contains(backup.id());
+    }
+
+    /** The newest of the recent backups that has not failed its own proof. */
+    public Optional<Backup> good() {
+        return recent.reversed().stream().filter(backup -> !hasFailedItsProof(backup)).findFirst();
     }
 
     public Optional<Backup> newest() {

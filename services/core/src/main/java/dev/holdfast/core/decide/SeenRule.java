@@ -94,6 +94,7 @@ public final class SeenRule {
         }
         String changed = switch (command.request()) {
             case OperatorCommand.AttentionRequest _,
+                    OperatorCommand.BackupCommand _,
                     OperatorCommand.BeginMaintenance _,
                     OperatorCommand.EndMaintenance _ -> null;
             case OperatorCommand.NodeRequest request -> ofNode(state.node(request.node()), request, seen.node());

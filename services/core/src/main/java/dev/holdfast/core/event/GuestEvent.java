@@ -12,7 +12,14 @@ import java.time.Duration;
 import java.util.List;
 
 /** A decision about a guest. */
-public sealed interface GuestEvent extends Event {
+public sealed interface GuestEvent extends Event
+        permits GuestEvent.GuestOrder, GuestEvent.GuestDeclared, GuestEvent.DataTakenOver, GuestEvent.GuestRemoving,
+                GuestEvent.GuestRemoved, GuestEvent.GuestRequested, GuestEvent.MoveBegun, GuestEvent.MoveEnded,
+                GuestEvent.GuestWaiting, GuestEvent.ReplicationPaused, GuestEvent.ReplicationResumed,
+                GuestEvent.FinalSnapshotKnown, GuestEvent.PromotionCompleted, GuestEvent.AttemptVoid, GuestEvent.StartConfirmed,
+                GuestEvent.RunnerDischarged, GuestEvent.RunnerFound, GuestEvent.GuestAnswering, GuestEvent.GuestUnanswering,
+                GuestEvent.GuestRecovered, GuestEvent.GuestErrored, GuestEvent.ErrorCleared, GuestEvent.LossAccepted,
+                GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent {
 
     String guest();
 

@@ -41,5 +41,7 @@ public enum Rule {
     /** What stays wrong needs a person, until it has been well for the settling time. */
     TROUBLE,
     /** One live node sends each message; another is named if it fails or does not report. */
-    ALERT
+    ALERT,
+    /** A node that holds a replica and does not run the guest backs it up; backups are proven. */
+    BACKUP
 }

@@ -33,7 +33,9 @@ public record Finding(Area area, String subject, boolean fails, String says, Str
         CLOCK,
         GUEST,
         /** The copies of a guest's volume. */
-        COPIES
+        COPIES,
+        /** A guest's backups, their proofs and their target. */
+        BACKUP
     }
 
     public Finding {

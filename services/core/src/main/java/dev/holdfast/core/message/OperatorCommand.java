@@ -158,6 +158,30 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
         }
     }
 
+    /** What is asked about a guest's backups. It changes nothing of what runs where. */
+    public sealed interface BackupCommand extends Request {
+
+        String guest();
+
+        @Override
+        default String target() {
+            return guest();
+        }
+    }
+
+    /**
+     * Has the guest replicated and then backed up now. Ends with a {@code BackupFiled}, {@code BackupFailureFiled} or
+     * {@code BackupRequestGivenUp} that names this command.
+     */
+    public record RequestBackup(String guest) implements BackupCommand {}
+
+    /**
+     * Has a backup of the guest proven now. Ends with a {@code ProofFiled} or {@code BackupRequestGivenUp} that names this command.
+     *
+     * @param backup its id, or at least the first 4 digits; null for the newest
+     */
+    public record RequestProof(String guest, String backup) implements BackupCommand {}
+
     /** Moves every guest off the node and takes no new ones, until its next incarnation. */
     public record DrainNode(String node) implements NodeRequest {}
 

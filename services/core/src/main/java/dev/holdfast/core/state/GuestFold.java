@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
@@ -88,6 +89,7 @@ final class GuestFold {
             }
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());
+            case BackupEvent e -> { }
             case GuestEvent.ReplicateNow e -> { }
             case GuestEvent.HoldReplication e -> { }
             case GuestEvent.DropAside e -> edit.replication = edit.replication.withBranches(branch ->

@@ -1,6 +1,7 @@
 package dev.holdfast.encoding.input;
 
 import dev.holdfast.core.message.AlertReport;
+import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
@@ -50,6 +51,7 @@ record Impossible(String field, String found, String reason) {
             case FenceReport report -> report.node();
             case AlertReport report -> report.node();
             case ReplicaReport report -> report.guest();
+            case BackupReport report -> report.guest();
             default -> null;
         };
     }

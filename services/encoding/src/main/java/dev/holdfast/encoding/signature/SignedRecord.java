@@ -1,6 +1,7 @@
 package dev.holdfast.encoding.signature;
 
 import dev.holdfast.core.message.AlertReport;
+import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.NodeMessage;
@@ -43,6 +44,7 @@ public final class SignedRecord {
             case NodeMessage message -> Optional.of(message.node());
             case GuestReport report -> Optional.of(report.node());
             case ReplicaReport report -> Optional.of(report.node());
+            case BackupReport report -> Optional.of(report.node());
             case FenceReport report -> Optional.of(report.by());
             case AlertReport report -> Optional.of(report.node());
             default -> Optional.empty();

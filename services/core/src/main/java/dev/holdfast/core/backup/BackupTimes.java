@@ -1,0 +1,41 @@
+package dev.holdfast.core.backup;
+
+import dev.holdfast.core.state.Sorted;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the next order for a guest's backups is decided by. Times are those of the {@code AlertClock}.
+ *
+ * @param since since when the guest is backed up to its present target
+ * @param replicas per node, when the volume had the state of its replica
+ * @param ordered when the last order was given
+ * @param heard when that order was given or last reported on
+ * @param made when the newest backup was ordered; null for none
+ * @param thorough when the newest backup that read all files was ordered; null for none
+ * @param makeRetry attempts since the newest backup; null if none has failed
+ * @param proved when the last regular proof that passed or failed was ordered; null for none
+ * @param verdicts how many regular proofs have passed or failed
+ * @param proofRetry proofs since then that could not be tried to their end; null for none
+ * @param unprovenSince when the first of those ended; null for none
+ * @param bad ids of the recent backups whose own proof failed
+ * @param suspect id of the backup that was the newest when a proof failed; null if none has failed since one passed
+ * @param request what the open request waits for; null for none
+ * @param restUntil until when nothing is ordered after an internal error; null for none
+ */
+public record BackupTimes(
+        Duration since, Map<String, Duration> replicas, Duration ordered, Duration heard, Duration made, Duration thorough,
+        BackupRetry makeRetry, Duration proved, int verdicts, BackupRetry proofRetry, Duration unprovenSince, List<String> bad,
+        String suspect, BackupWait request, Duration restUntil) {
+
+    public BackupTimes {
+        replicas = Sorted.map(replicas);
+        bad = List.copyOf(bad);
+    }
+
+    /** Of a guest whose backups to a target begin now. */
+    public static BackupTimes beginning(Duration now) {
+        return new BackupTimes(now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null);
+    }
+}
