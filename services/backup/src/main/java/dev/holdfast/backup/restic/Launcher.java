@@ -1,0 +1,154 @@
+package dev.holdfast.backup.restic;
+
+import dev.holdfast.backup.BackupException;
+import dev.holdfast.backup.remote.RunOptions;
+import dev.holdfast.backup.remote.Target;
+import dev.holdfast.backup.remote.TargetAddress;
+import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.guard.process.ParentBound;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Starts restic for one repository: secrets in files, a clean environment, and bound to the life of this program. */
+final class Launcher {
+
+    private static final ParentBound BOUND = ParentBound.detect();
+    private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>();
+
+    private final Target target;
+    private final Path program;
+    private final Path folder;
+
+    /** Writes the repository's secrets into a new folder, which {@link #clean} deletes. */
+    Launcher(Target target, String repository, WorkFolder work) throws BackupException, IOException {
+        this.target = target;
+        this.program = program(target.options());
+        this.folder = work.newRun();
+        write("repository", TargetAddress.of(target.address()).repository(repository));
+        write("password", target.password());
+        if (target.certificate() != null) {
+            write("certificate", target.certificate());
+        }
+    }
+
+    /** As {@code restic 0.14.0}. It is asked once. */
+    static String version(RunOptions options) throws BackupException, InterruptedException {
+        Path program = program(options);
+        if (!VERSIONS.containsKey(program)) {
+            VERSIONS.put(program, askVersion(program));
+        }
+        return VERSIONS.get(program);
+    }
+
+    /** @param directory null if it does not matter */
+    Process start(List<String> arguments, Path directory) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(BOUND.wrap(command(arguments)));
+        builder.directory(directory == null ? folder.toFile() : directory.toFile());
+        Map<String, String> environment = builder.environment();
+        environment.keySet().retainAll(Set.of("PATH", "TZ", "SSL_CERT_FILE", "SSL_CERT_DIR"));
+        environment.put("RESTIC_REPOSITORY_FILE", folder.resolve("repository").toString());
+        environment.put("RESTIC_PASSWORD_FILE", folder.resolve("password").toString());
+        environment.put("TMPDIR", folder.toString());
+        if (arguments.getFirst().equals("backup")) {
+            environment.put("RESTIC_PROGRESS_FPS", "2");
+        }
+        if (target.options().background()) {
+            environment.put("GOMAXPROCS", "1");
+        }
+        return startOnItsOwnThread(builder);
+    }
+
+    void clean() {
+        WorkFolder.delete(folder);
+    }
+
+    private List<String> command(List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        if (target.options().background()) {
+            find("nice").ifPresent(nice -> command.addAll(List.of(nice.toString(), "-n", "10")));
+            // The lowest level of the normal class: in the idle class a busy guest could keep a backup from ever ending.
+            find("ionice").ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));
+        }
+        command.add(program.toString());
+        if (target.certificate() != null) {
+            command.add("--cacert=" + folder.resolve("certificate"));
+        }
+        if (target.uploadLimit() > 0) {
+            command.add("--limit-upload=" + Math.clamp(target.uploadLimit() / 1024, 1, Integer.MAX_VALUE));
+        }
+        command.addAll(arguments);
+        return command;
+    }
+
+    /** The kernel kills restic when the thread that started it ends, and the carrier of a virtual thread may end at any time. */
+    private static Process startOnItsOwnThread(ProcessBuilder builder) throws IOException {
+        CompletableFuture<Process> started = new CompletableFuture<>();
+        Thread.ofPlatform().daemon().name("restic-parent").start(() -> {
+            try {
+                Process process = builder.start();
+                started.complete(process);
+                process.onExit().join();
+            } catch (IOException | RuntimeException failed) {
+                started.completeExceptionally(failed);
+            }
+        });
+        try {
+            return started.join();
+        } catch (CompletionException failed) {
+            throw new IOException(failed.getCause().getMessage(), failed.getCause());
+        }
+    }
+
+    private void write(String name, String secret) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(file, secret);
+    }
+
+    private static String askVersion(Path program) throws BackupException, InterruptedException {
+        try {
+            Process process = new ProcessBuilder(program.toString(), "version").redirectErrorStream(true).start();
+            try (InputStream out = process.getInputStream()) {
+                String text = process.waitFor(30, TimeUnit.SECONDS) ? new String(out.readNBytes(200), StandardCharsets.UTF_8) : "";
+                Matcher version = Pattern.compile("^restic [0-9]\\S*").matcher(text);
+                if (version.find()) {
+                    return version.group();
+                }
+                throw new IOException("it names no version");
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException broken) {
+            throw new BackupException(Kind.NOT_SET_UP, program + " does not work (" + broken.getMessage() + "). Install restic again");
+        }
+    }
+
+    private static Path program(RunOptions options) throws BackupException {
+        return find(options.program())
+                .orElseThrow(() -> new BackupException(
+                        Kind.NOT_SET_UP, "restic is not installed on this machine. Install 0.14 or newer: apt-get install restic"));
+    }
+
+    private static Optional<Path> find(String program) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin").split(":"))
+                .map(folder -> Path.of(folder).resolve(program).toAbsolutePath())
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.holdfast.backup.restic;
+
+import dev.holdfast.backup.remote.RunOptions;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Says when a run of restic has to be ended. Times count from the start of the run.
+ *
+ * <p>restic 0.14 prints nothing while it restores, checks or prunes, so the bytes that it reads and writes count as progress too. But a
+ * request that is repeated moves bytes as well, and newer versions repeat one for 15 minutes: that has a limit of its own.
+ */
+final class Watch {
+
+    /** How a run stands. */
+    enum Verdict {
+        WORKING,
+        SILENT,
+        RETRYING
+    }
+
+    /** More than a waiting restic moves to refresh its lock and to keep its connections open. */
+    static final long LEAST_BYTES = 64 * 1024;
+
+    private static final Pattern RETRY = Pattern.compile("(\\w+\\(.*?\\)) returned error, retrying");
+    private static final int MOST_REQUESTS = 1000;
+
+    private final RunOptions options;
+    private final Map<String, Duration> failingSince = new HashMap<>();
+    private Duration progressAt = Duration.ZERO;
+    private long bytesAtProgress;
+    private long countAtProgress;
+    private boolean retriedTooLong;
+
+    Watch(RunOptions options) {
+        this.options = options;
+    }
+
+    /** Takes a line of stderr. */
+    synchronized void heard(String line, Duration now) {
+        Matcher retry = RETRY.matcher(line);
+        // Requests for a file are told apart by its name. Lists have none, so two failures need not be of one request.
+        if (retry.find() && !retry.group(1).startsWith("List")) {
+            if (failingSince.size() >= MOST_REQUESTS) {
+                failingSince.values().remove(Collections.max(failingSince.values()));
+            }
+            Duration since = failingSince.computeIfAbsent(retry.group(1), _ -> now);
+            retriedTooLong |= now.minus(since).compareTo(options.retries()) >= 0;
+        }
+    }
+
+    /**
+     * Takes one look.
+     *
+     * @param bytes what restic has read and written, without its messages
+     * @param count any number that changes only with progress
+     */
+    synchronized Verdict at(Duration now, long bytes, long count) {
+        if (count != countAtProgress || bytes - bytesAtProgress >= LEAST_BYTES) {
+            progressAt = now;
+            bytesAtProgress = bytes;
+            countAtProgress = count;
+        }
+        if (retriedTooLong) {
+            return Verdict.RETRYING;
+        }
+        return now.minus(progressAt).compareTo(options.silence()) >= 0 ? Verdict.SILENT : Verdict.WORKING;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.holdfast.backup.restic;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The folder that restic works in: one folder for each run, with its secrets and temporary files, and a cache for each repository. */
+public record WorkFolder(Path root) {
+
+    /** What all caches together may hold when a backup begins. */
+    static final long MOST_CACHE_BYTES = 1L << 30;
+
+    private static final Pattern RUN = Pattern.compile("run-([0-9]{1,9})-.*");
+
+    public WorkFolder {
+        root = root.toAbsolutePath();
+    }
+
+    /** Deletes a folder with all that is in it, as far as it can. Follows no link. */
+    public static void delete(Path path) {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            children(path).forEach(WorkFolder::delete);
+        }
+        path.toFile().delete();
+    }
+
+    /** A new folder with mode 700. Those that killed programs have left are deleted. */
+    Path newRun() throws IOException {
+        if (!Files.isDirectory(root)) {
+            Files.createDirectories(root.getParent());
+            Files.createDirectories(root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        for (Path child : children(root)) {
+            Matcher run = RUN.matcher(child.getFileName().toString());
+            if (run.matches() && ProcessHandle.of(Long.parseLong(run.group(1))).isEmpty()) {
+                delete(child);
+            }
+        }
+        return Files.createTempDirectory(root, "run-" + ProcessHandle.current().pid() + "-");
+    }
+
+    /** The cache of that name. Caches that do not fit into the limit are deleted, those longest unused first. */
+    Path cache(String name, long mostBytes) {
+        Path caches = root.resolve("cache");
+        caches.resolve(name).toFile().setLastModified(System.currentTimeMillis());
+        Map<Path, Long> used = children(caches).stream().collect(Collectors.toMap(cache -> cache, cache -> cache.toFile().lastModified()));
+        long kept = 0;
+        for (Path cache : used.keySet().stream().sorted(Comparator.<Path, Long>comparing(used::get).reversed()).toList()) {
+            long size = size(cache);
+            if (kept + size > mostBytes) {
+                delete(cache);
+            } else {
+                kept += size;
+            }
+        }
+        return caches.resolve(name);
+    }
+
+    private static long size(Path path) {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                ? children(path).stream().mapToLong(WorkFolder::size).sum()
+                : path.toFile().length();
+    }
+
+    private static List<Path> children(Path folder) {
+        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Arrays::stream).map(File::toPath).toList();
+    }
+}
