@@ -58,6 +58,13 @@ public final class Catalogue {
         return true;
     }
 
+    /** Whether the target has one, whatever its password. */
+    public boolean exists() throws BackupException, InterruptedException {
+        try (TargetStore store = TargetStore.of(target)) {
+            return exists(store, NAME);
+        }
+    }
+
     /** In alphabetical order. */
     public List<String> guests() throws BackupException, InterruptedException {
         return repository.snapshots().stream()

@@ -2,6 +2,7 @@ package dev.holdfast.backup.remote;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -47,8 +48,8 @@ final class Certificates {
     }
 
     private static List<Certificate> parsed(String pem) throws CertificateException {
-        List<Certificate> all = List.copyOf(
-                CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))));
+        InputStream in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
+        List<Certificate> all = List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
         if (all.isEmpty()) {
             throw new CertificateException("no certificate");
         }

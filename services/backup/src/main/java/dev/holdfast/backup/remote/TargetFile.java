@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 public final class TargetFile {
 
     private static final String ENDING = ".yaml";
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
-    private static final String NAME_RULE = "must be at most 63 letters, digits and hyphens, for example vault";
+    private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?");
+    private static final String NAME_RULE = "must be at most 40 letters, digits and hyphens, for example vault";
     private static final long LEAST_UPLOAD_LIMIT = 16 * 1024;
 
     private TargetFile() {}
@@ -41,8 +42,8 @@ public final class TargetFile {
         } catch (IllegalArgumentException malformed) {
             throw yaml.mistake("address", malformed.getMessage());
         }
-        String password =
-                yaml.value("password").orElseThrow(() -> yaml.mistake("password", "is missing. It encrypts the backups: choose a long one"));
+        String password = yaml.value("password")
+                .orElseThrow(() -> yaml.mistake("password", "is missing. It encrypts the backups: choose a long one"));
         for (String field : List.of("address", "password")) {
             if (yaml.value(field).orElseThrow().chars().anyMatch(Character::isISOControl)) {
                 throw yaml.mistake(field, "must be one line, without tabs");
@@ -71,6 +72,19 @@ public final class TargetFile {
                 .filter(NAME.asMatchPredicate())
                 .sorted()
                 .toList();
+    }
+
+    /** The secrets of the targets that are installed on the node. Of a file with a mistake, each value that may be one. */
+    public static List<String> secretsOn(NodeFolder node) {
+        List<String> secrets = new ArrayList<>();
+        for (String name : namesOn(node)) {
+            try {
+                secrets.addAll(ofNode(node, name).secrets());
+            } catch (BackupException mistake) {
+                secrets.addAll(TargetYaml.likelySecrets(path(node, name)));
+            }
+        }
+        return secrets;
     }
 
     public static Path path(NodeFolder node, String name) {

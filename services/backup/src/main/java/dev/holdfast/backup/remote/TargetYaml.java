@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -59,6 +61,19 @@ final class TargetYaml {
         return value.contains("\n")
                 ? field + ": |\n" + value.indent(2)
                 : field + ": '" + value.replace("'", "''") + "'\n";
+    }
+
+    /** The passwords in a file that need not be YAML. */
+    static List<String> likelySecrets(Path file) {
+        try {
+            return Pattern.compile("(?im)password\\h*:\\h*['\"]?(.+?)['\"]?\\h*$|://[^:\\s]*:(.+)@")
+                    .matcher(text(file))
+                    .results()
+                    .map(found -> Objects.requireNonNullElse(found.group(1), found.group(2)))
+                    .toList();
+        } catch (BackupException unreadable) {
+            return List.of();
+        }
     }
 
     /** A small text file: UTF-8, or UTF-16 with a byte order mark. */

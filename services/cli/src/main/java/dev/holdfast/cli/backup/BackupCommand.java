@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast backup now shop-db", "  ./holdfast backup list"},
         subcommands = {
-            // target
+            BackupTargetCommand.class,
             // .
             // now, prove
             // .

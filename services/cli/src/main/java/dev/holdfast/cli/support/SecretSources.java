@@ -1,5 +1,6 @@
 package dev.holdfast.cli.support;
 
+import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MaskedSpec;
@@ -30,7 +31,7 @@ final class SecretSources {
 
     private SecretSources() {}
 
-    /** The passwords of the cluster's users, the secrets of alerts, and the credentials in the files that the environment names. */
+    /** The passwords of the cluster's users, the secrets of alerts and backups, and those in the files that the environment names. */
     static List<String> ofMachine(ClusterFolder folder, Map<String, String> environment) {
         List<String> found = new ArrayList<>();
         try (DirectoryStream<Path> files =
@@ -40,6 +41,7 @@ final class SecretSources {
             // A cluster without access control has no such folder.
         }
         LocalFiles.nodesIn(folder).forEach(node -> found.addAll(new ReceiversFile(folder.node(node)).secrets()));
+        LocalFiles.nodesIn(folder).forEach(node -> found.addAll(TargetFile.secretsOn(folder.node(node))));
         read(environment.get("HOLDFAST_PASSWORD_FILE")).ifPresent(found::add);
         read(environment.get(RegistryAccess.VARIABLE))
                 .map(SecretSources::ofRegistryFile)
