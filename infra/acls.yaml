@@ -32,8 +32,9 @@ recovery:
 replication:
   topic replica.commands: read, describe
   topic guest.commands: read, describe
+  # Also what became of backups and proofs.
   topic replica.reports: write, describe
-  # Which nodes there are, and which incarnation of each.
+  # Which nodes there are, which incarnation of each, and the orders for backups.
   topic cluster.settings: read, describe
   topic cluster.events: read, describe
   topic cluster.state: read, describe

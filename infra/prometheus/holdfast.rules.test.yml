@@ -2,7 +2,7 @@
 rule_files: [holdfast.rules.yml]
 evaluation_interval: 15s
 # Without this each run would evaluate them in another order, and alerts now and then see views of the turn before.
-group_eval_order: [holdfast-views, holdfast-cluster, holdfast-nodes, holdfast-guests, holdfast-replication]
+group_eval_order: [holdfast-views, holdfast-cluster, holdfast-nodes, holdfast-guests, holdfast-replication, holdfast-backups]
 
 tests:
   - name: a healthy cluster raises nothing
@@ -189,3 +189,41 @@ tests:
         eval_time: 25h
         exp_samples:
           - {labels: '{alertname="HoldfastLogDiskFills", node="a"}', value: 1}
+
+  - name: backups in trouble are told by nodes that are quorate, and sound ones are not
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_quorate{node="a",instance="a:19095"}', values: '1x50'}
+      - {series: 'holdfast_quorate{node="c",instance="c:19095"}', values: '0x50'}
+      - {series: 'holdfast_backup_late{guest="db",target="old",instance="a:19095"}', values: '1x50'}
+      - {series: 'holdfast_backup_late{guest="web",target="vault",instance="a:19095"}', values: '0x50'}
+      - {series: 'holdfast_backup_failed{guest="db",target="old",instance="a:19095"}', values: '1x50'}
+      - {series: 'holdfast_backup_failed{guest="web",target="vault",instance="a:19095"}', values: '0x50'}
+      - {series: 'holdfast_backup_proof_failed{guest="db",target="old",instance="a:19095"}', values: '1x50'}
+      - {series: 'holdfast_backup_proof_failed{guest="web",target="vault",instance="a:19095"}', values: '0x50'}
+      - {series: 'holdfast_backup_target_allows_deletion{guest="db",target="old",instance="a:19095"}', values: '1x50'}
+      - {series: 'holdfast_backup_target_allows_deletion{guest="web",target="vault",instance="a:19095"}', values: '0x50'}
+      - {series: 'holdfast_backup_proof_age_seconds{guest="db",target="old",instance="a:19095"}', values: '201x50'}
+      - {series: 'holdfast_backup_proof_age_seconds{guest="web",target="vault",instance="a:19095"}', values: '199x50'}
+      - {series: 'holdfast_backup_proof_interval_seconds{guest="db",target="old",instance="a:19095"}', values: '100x50'}
+      - {series: 'holdfast_backup_proof_interval_seconds{guest="web",target="vault",instance="a:19095"}', values: '100x50'}
+      - {series: 'holdfast_backup_age_seconds{guest="db",target="old",instance="a:19095"}', values: '5x50'}
+      - {series: 'holdfast_backup_age_seconds{guest="web",target="vault",instance="a:19095"}', values: '5x50'}
+      - {series: 'holdfast_backup_added_bytes{guest="db",target="old",instance="a:19095"}', values: '10x50'}
+      - {series: 'holdfast_backup_added_bytes{guest="web",target="vault",instance="a:19095"}', values: '10x50'}
+      - {series: 'holdfast_backup_target_free_bytes{guest="db",target="old",instance="a:19095"}', values: '139x50'}
+      - {series: 'holdfast_backup_target_free_bytes{guest="web",target="vault",instance="a:19095"}', values: '141x50'}
+      - {series: 'holdfast_backup_late{guest="web",target="vault",instance="c:19095"}', values: '1x50'}
+      - {series: 'holdfast_backup_age_seconds{guest="new",target="vault",instance="a:19095"}', values: '5x50'}
+      - {series: 'holdfast_backup_proof_interval_seconds{guest="new",target="vault",instance="a:19095"}', values: '100x50'}
+    promql_expr_test:
+      - expr: 'sum by (alertname, alertstate, guest, target) (ALERTS)'
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="HoldfastBackupLate", alertstate="firing", guest="db", target="old"}', value: 1}
+          - {labels: '{alertname="HoldfastBackupFails", alertstate="firing", guest="db", target="old"}', value: 1}
+          - {labels: '{alertname="HoldfastBackupProofFailed", alertstate="firing", guest="db", target="old"}', value: 1}
+          - {labels: '{alertname="HoldfastBackupTargetAllowsDeletion", alertstate="firing", target="old"}', value: 1}
+          - {labels: '{alertname="HoldfastBackupNotProven", alertstate="firing", guest="db"}', value: 1}
+          - {labels: '{alertname="HoldfastBackupNeverProven", alertstate="pending", guest="new"}', value: 1}
+          - {labels: '{alertname="HoldfastBackupTargetFills", alertstate="pending", target="old"}', value: 1}

@@ -191,3 +191,57 @@ groups:
         annotations:
           summary: "The replication of guest {{ $labels.guest }} has been paused for an hour."
           action: "holdfast replicate resume {{ $labels.guest }}"
+
+  - name: holdfast-backups
+    rules:
+      - alert: HoldfastBackupLate
+        expr: max by (guest, target) (holdfast_backup_late and on (instance) (holdfast_quorate == 1)) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No backup of guest {{ $labels.guest }} was made for twice its interval."
+          action: "holdfast backup now {{ $labels.guest }} says why"
+      - alert: HoldfastBackupFails
+        expr: max by (guest, target) (holdfast_backup_failed and on (instance) (holdfast_quorate == 1)) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup of guest {{ $labels.guest }} to {{ $labels.target }} failed."
+          action: "holdfast status says why"
+      - alert: HoldfastBackupProofFailed
+        expr: max by (guest, target) (holdfast_backup_proof_failed and on (instance) (holdfast_quorate == 1)) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A backup of guest {{ $labels.guest }} failed its proof."
+          action: "holdfast backup proofs {{ $labels.guest }}"
+      - alert: HoldfastBackupTargetAllowsDeletion
+        expr: max by (target) (holdfast_backup_target_allows_deletion and on (instance) (holdfast_quorate == 1)) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A node can delete the backups at {{ $labels.target }}."
+          action: "Run its server with --append-only, then: holdfast backup target check {{ $labels.target }}"
+      - alert: HoldfastBackupNotProven
+        expr: max by (guest) (holdfast_backup_proof_age_seconds / holdfast_backup_proof_interval_seconds and on (instance) (holdfast_quorate == 1)) > 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No backup of guest {{ $labels.guest }} was proven for twice its interval."
+          action: "holdfast backup prove {{ $labels.guest }} says why"
+      # The first proof follows the first backup.
+      - alert: HoldfastBackupNeverProven
+        expr: max by (guest) ((holdfast_backup_proof_interval_seconds and holdfast_backup_age_seconds unless holdfast_backup_proof_age_seconds) and on (instance) (holdfast_quorate == 1))
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: "Guest {{ $labels.guest }} has backups, and none was ever proven."
+          action: "holdfast backup prove {{ $labels.guest }} says why"
+      # A first backup adds everything, so the least that a backup added within a week is taken.
+      - alert: HoldfastBackupTargetFills
+        expr: min by (target) (holdfast_backup_target_free_bytes and on (instance) (holdfast_quorate == 1)) < 14 * sum by (target) (max by (guest, target) (min_over_time(holdfast_backup_added_bytes[7d])))
+        for: 2d
+        labels: {severity: warning}
+        annotations:
+          summary: "The target {{ $labels.target }} has room for fewer than 14 more backups of each guest."
+          action: "Run holdfast backup thin at the target, or give it a larger disk"

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
         subcommands = {
             BackupTargetCommand.class,
             // .
-            // now, prove
+            BackupNow.class,
+            BackupProve.class,
             // .
             // list, proofs
             // .

@@ -4,11 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.process.JavaProgram;
-import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +33,7 @@ final class SenderProcess implements Sender {
             process = new ProcessBuilder(command(channel, within.plus(ORPHAN_GRACE)))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-        } catch (IOException | URISyntaxException cannot) {
+        } catch (IOException cannot) {
             return Outcome.failed(channel, "cannot start the sender: " + cannot.getMessage());
         }
         try {
@@ -70,8 +67,8 @@ final class SenderProcess implements Sender {
                 .map(reach -> new Outcome(reach, line.substring(reach.name().length())));
     }
 
-    private List<String> command(Channel channel, Duration limit) throws URISyntaxException {
-        JavaProgram program = JavaProgram.ofThisProcess();
+    private List<String> command(Channel channel, Duration limit) {
+        JavaProgram program = JavaProgram.ofThisProcess().withAllJars();
         return List.of(
                 program.java().toString(),
                 "-Xmx96m",
@@ -80,20 +77,10 @@ final class SenderProcess implements Sender {
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
-                program.classPath() + jarsBesideThis(),
+                program.classPath(),
                 SenderMain.class.getName(),
                 node.root().toString(),
                 channel.name(),
                 String.valueOf(limit.toMillis()));
-    }
-
-    /** A supervisor of an older release starts the node with the jars that it knew: none for mail. */
-    private static String jarsBesideThis() throws URISyntaxException {
-        Path code = Path.of(SenderProcess.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        return code.toString().endsWith(".jar") ? File.pathSeparator + code.resolveSibling("*") : "";
     }
 }

@@ -107,6 +107,7 @@ final class Metrics implements AutoCloseable {
         if (sources.beats()) {
             own();
             cluster();
+            backups(now);
             pool(now);
             logDisk();
             certificates(now);
@@ -172,6 +173,11 @@ final class Metrics implements AutoCloseable {
         gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
         gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner and not in error.", wanted);
         gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
+    }
+
+    private void backups(Instant now) {
+        Collection<GuestState> guests = sources.guests();
+        BackupMetrics.ALL.forEach(metric -> gauge(metric.name(), metric.help(), metric.of(guests, now)));
     }
 
     private static String phase(GuestPhase phase) {

@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.encoding.SchemaIds;
+import dev.holdfast.node.staging.Replacement;
 import dev.holdfast.node.staging.StagedVolume;
 import dev.holdfast.recovery.GuestVolumes;
 import dev.holdfast.replication.volume.DirectoryDriver;
@@ -70,6 +71,7 @@ final class Storage implements GuestVolumes {
 
     @Override
     public Optional<Problem> missing(String guest) throws IOException {
+        new Replacement(volumes, dataset, guest).carryOut(driver);
         return driver.hasLive(guest)
                 ? driver.whyUnusable(guest).map(reason -> new Problem(reason, false))
                 : Optional.of(new Problem("there is no live volume at " + live(guest), driver.isUntouched(guest)));
@@ -96,7 +98,7 @@ final class Storage implements GuestVolumes {
         StagedVolume staged = staged(guest);
         if (staged.stage() == StagedVolume.Stage.PARTIAL) {
             return Optional.of(new Problem("an import of its data is running here or was interrupted: 'guest import' resumes it, "
-                    + "or starts over with --anew", false));
+                    + "or starts over with --anew; for a restore, run 'backup restore' again", false));
         }
         driver.create(guest);
         if (StagedVolume.isEmpty(live(guest))) {

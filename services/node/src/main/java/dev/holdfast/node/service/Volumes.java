@@ -1,8 +1,10 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
@@ -15,10 +17,12 @@ import dev.holdfast.guard.clock.WitnessClock;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.node.backup.BackupOrders;
 import dev.holdfast.node.disk.OlderVolumes;
 import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.replication.Owner;
@@ -28,6 +32,7 @@ import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.volume.ReplicaFloors;
 import dev.holdfast.schemas.TopicCatalogue;
+import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,7 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.Producer;
 
-/** Makes replication for each incarnation of this node over the one volume driver of its folder. */
+/** Makes replication and backups for each incarnation of this node over the one volume driver of its folder. */
 @Singleton
 final class Volumes implements Follower.Service {
 
@@ -52,10 +57,12 @@ final class Volumes implements Follower.Service {
     private final NodeBeans.Encoders encoders;
     private final MachineClock clock;
     private final DecisionWatch log;
+    private final BackupOrders backups;
     private volatile ReplicationService present;
 
     Volumes(
             AgentFacts facts,
+            NodeConfig config,
             NodeFolder folder,
             Storage storage,
             Memories memories,
@@ -64,7 +71,8 @@ final class Volumes implements Follower.Service {
             RecordDecoder decoder,
             NodeBeans.Encoders encoders,
             MachineClock clock,
-            DecisionWatch log)
+            DecisionWatch log,
+            Optional<Agent> agent)
             throws IOException {
         this.facts = facts;
         this.routes = routes;
@@ -77,6 +85,7 @@ final class Volumes implements Follower.Service {
         this.encoders = encoders;
         this.clock = clock;
         this.log = log;
+        this.backups = BackupOrders.start(config, folder, facts, storage.driver(), log, agent);
     }
 
     @Override
@@ -98,7 +107,7 @@ final class Volumes implements Follower.Service {
                 start -> facts.placeholders(start, storage.live(start.guest())),
                 guest -> log.guest(guest).map(GuestState::spec).map(GuestSpec::replication),
                 clients.reader("replica-commands"), decoder);
-        Running running = new Running(service, reports);
+        Running running = new Running(service, backups, reports);
         try {
             service.begin(present.orders());
         } catch (IOException | RuntimeException failed) {
@@ -106,7 +115,15 @@ final class Volumes implements Follower.Service {
             throw failed;
         }
         this.present = service;
+        TopicWriter<BackupReport> backupReports =
+                new TopicWriter<>(TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
+        backups.begin(incarnation, report -> backupReports.send(report.guest(), report));
         return running;
+    }
+
+    @PreDestroy
+    void close() {
+        backups.close();
     }
 
     /** That of another node, as was decided last. */
@@ -129,10 +146,12 @@ final class Volumes implements Follower.Service {
         return service == null ? List.of() : service.copies();
     }
 
-    private record Running(ReplicationService service, Producer<byte[], byte[]> reports) implements Follower.Work {
+    private record Running(ReplicationService service, BackupOrders backups, Producer<byte[], byte[]> reports)
+            implements Follower.Work {
 
         @Override
         public void close() {
+            backups.end();
             service.close();
             reports.close(REPORTS_END_WITHIN);
         }

@@ -42,6 +42,7 @@ class RequesterTest {
         Requester night = new Requester.User("night", Role.OPERATE);
         assertThat(List.of(
                         new OperatorCommand.ClaimTrouble(Subject.CLUSTER, true), new OperatorCommand.ReleaseTrouble(Subject.CLUSTER),
+                        new OperatorCommand.RequestBackup("db"), new OperatorCommand.RequestProof("db", null),
                         new OperatorCommand.TestAlert(null), new OperatorCommand.SilenceAlerts(Duration.ofHours(1))))
                 .allSatisfy(request -> assertThat(night.refusal(command(request))).isEmpty());
         assertThat(night.refusal(command(new OperatorCommand.EnableAlerts(null)))).isPresent();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
-import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.replication.CopyStatus;
 import java.io.IOException;
@@ -126,7 +125,7 @@ class PrometheusRulesTest {
             node.pool = new PoolHealth("tank", PoolState.ONLINE, 2, 1, 0, Measures.NOW, "");
             node.nodes = List.of(NodeState.absent("a"));
             node.certificates = Map.of("heartbeat", Measures.NOW.plusSeconds(60));
-            node.guests = List.of(Measures.guest("db", new GuestPhase.Idle()));
+            node.guests = List.of(BackupMetricsTest.backedUp());
             node.lag = OptionalLong.of(0);
             node.logDisk = Optional.of(new LogDiskWatch.Room(2, 1));
             node.tally.decided(Measures.decided(new GuestRecovered(

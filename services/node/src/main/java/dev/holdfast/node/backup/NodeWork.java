@@ -1,0 +1,211 @@
+package dev.holdfast.node.backup;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.backup.BackupFailure;
+import dev.holdfast.core.backup.BackupProgress;
+import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.ClusterView;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.node.agent.Agent;
+import dev.holdfast.node.agent.AgentFacts;
+import dev.holdfast.node.agent.DecisionWatch;
+import dev.holdfast.replication.volume.Failure;
+import dev.holdfast.replication.volume.ReadableSnapshot;
+import dev.holdfast.replication.volume.StoredSnapshot;
+import dev.holdfast.replication.volume.VolumeDriver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The node's part of an order: it holds the replica, starts the worker, and tells a proof when to give way. */
+final class NodeWork implements Work {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeWork.class);
+
+    private final NodeConfig config;
+    private final NodeFolder folder;
+    private final AgentFacts facts;
+    private final VolumeDriver volumes;
+    private final DecisionWatch log;
+    private final Optional<Agent> agent;
+    /** A sweep deletes whatever it finds, so it never runs beside a proof. */
+    private final Lock proofs = new ReentrantLock();
+
+    NodeWork(NodeConfig config, NodeFolder folder, AgentFacts facts, VolumeDriver volumes, DecisionWatch log, Optional<Agent> agent) {
+        this.config = config;
+        this.folder = folder;
+        this.facts = facts;
+        this.volumes = volumes;
+        this.log = log;
+        this.agent = agent;
+    }
+
+    @Override
+    public BackupReport carryOut(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
+        return switch (assignment.order().kind()) {
+            case MAKE -> make(assignment, progress);
+            case PROVE -> prove(assignment, progress);
+        };
+    }
+
+    private BackupReport make(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
+        progress.accept(new BackupProgress("opening the replica", 0, 0));
+        ReadableSnapshot replica;
+        try {
+            replica = openNewest(assignment);
+        } catch (IOException unreadable) {
+            return unreadable(assignment, unreadable);
+        }
+        try {
+            WorkerLine last = WorkerProcess.run(job(assignment, making(assignment, replica), null), progress, Optional::empty);
+            try {
+                replica.requireIntact();
+            } catch (IOException takenAway) {
+                return unreadable(assignment, takenAway);
+            }
+            return last.report(assignment);
+        } finally {
+            release(assignment, replica);
+        }
+    }
+
+    /** Retention may delete a replica between the look and the opening, but only when a newer one has arrived. */
+    private ReadableSnapshot openNewest(Assignment assignment) throws IOException {
+        try {
+            return volumes.read(assignment.guest(), newest(assignment));
+        } catch (IOException overtaken) {
+            return volumes.read(assignment.guest(), newest(assignment));
+        }
+    }
+
+    private String newest(Assignment assignment) throws IOException {
+        Snapshot ordered = assignment.order().replica();
+        return volumes.replicas(assignment.guest()).stream()
+                .map(StoredSnapshot::snapshot)
+                .filter(held -> !ordered.isAtLeast(held))
+                .max(Snapshot.NEWEST_LAST)
+                .orElse(ordered)
+                .id();
+    }
+
+    private BackupReport unreadable(Assignment assignment, IOException cause) {
+        return assignment.failed(
+                BackupFailure.Kind.SOURCE,
+                "Node " + config.node() + " cannot read its replica: " + Failure.describe(cause) + ". See: holdfast replicas "
+                        + assignment.guest());
+    }
+
+    /** The backup is whole also if this fails. */
+    private static void release(Assignment assignment, ReadableSnapshot replica) {
+        Thread.interrupted();
+        try {
+            replica.close();
+        } catch (IOException failed) {
+            LOG.warn("Cannot release the replica of {} after its backup: {}", assignment.guest(), Failure.describe(failed));
+        }
+    }
+
+    private WorkerJob.Make making(Assignment assignment, ReadableSnapshot replica) {
+        return new WorkerJob.Make(
+                config.cluster().name(),
+                config.cluster().clusterId(),
+                nodeAddresses(),
+                assignment.dataAt(replica.snapshot().snapshot(), Instant.now()),
+                WorkerJob.Replica.of(replica));
+    }
+
+    /** The log knows of nodes that were added or moved since this one started. */
+    private Map<String, String> nodeAddresses() {
+        ClusterConfig cluster = config.cluster();
+        Map<String, String> addresses = new TreeMap<>();
+        cluster.nodes().forEach(node -> addresses.put(node, cluster.addressOf(node)));
+        log.cluster().map(ClusterView::settings).ifPresent(settings -> {
+            settings.nonVoters().stream()
+                    .filter(added -> added.address() != null)
+                    .forEach(added -> addresses.put(added.name(), added.address()));
+            addresses.putAll(settings.addresses());
+        });
+        return addresses;
+    }
+
+    private BackupReport prove(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
+        proofs.lockInterruptibly();
+        try (LeaseMargin margin = new LeaseMargin(agent, config.address(), lease())) {
+            YieldRule rule = new YieldRule(config.node(), log.guests().values());
+            return WorkerProcess.run(
+                            job(assignment, null, proving()),
+                            progress,
+                            () -> rule.reason(log.guests().values(), isStopping(), margin.get(), lease()))
+                    .report(assignment);
+        } finally {
+            // A worker that was killed has not cleaned up.
+            Thread.interrupted();
+            sweep();
+            proofs.unlock();
+        }
+    }
+
+    private WorkerJob.Prove proving() {
+        long reserved = SpareMemory.reserved(config.node(), log.guests().values());
+        return new WorkerJob.Prove(reserved, facts.holdfastLib().toAbsolutePath().toString(), facts.allowedPrograms());
+    }
+
+    private Duration lease() {
+        return log.cluster().map(ClusterView::settings).map(ClusterSettings::timing).orElse(Timing.DEFAULT).lease();
+    }
+
+    private boolean isStopping() {
+        NodeState own = log.nodes().get(config.node());
+        return own != null && own.shutdown() != null || agent.filter(Agent::isStopping).isPresent();
+    }
+
+    private WorkerJob job(Assignment assignment, WorkerJob.Make make, WorkerJob.Prove prove) {
+        WorkerJob.Spec spec = WorkerJob.Spec.of(assignment.spec());
+        return new WorkerJob(folder.root().toString(), config.node(), spec, assignment.order(), make, prove);
+    }
+
+    /** Ends and deletes what is left of proofs. It starts no process if nothing is. */
+    void sweep() {
+        proofs.lock();
+        try {
+            if (hasEntries(WorkerJob.proofs(folder))) {
+                WorkerJob job = new WorkerJob(folder.root().toString(), config.node(), null, null, null, proving());
+                BackupFailure failure = WorkerProcess.run(job, _ -> {}, Optional::empty).failure();
+                if (failure != null) {
+                    LOG.warn("Cannot remove what is left of a proof: {}", failure.reason());
+                }
+            }
+        } catch (IOException | RuntimeException failed) {
+            LOG.warn("Cannot remove what is left of a proof: {}", Failure.describe(failed));
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+        } finally {
+            proofs.unlock();
+        }
+    }
+
+    private static boolean hasEntries(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.findAny().isPresent();
+        } catch (NoSuchFileException none) {
+            return false;
+        }
+    }
+}
