@@ -18,6 +18,11 @@
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cli</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId></dependency>
+    <dependency>
+      <!-- A target for backups. -->
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -47,6 +47,11 @@
       <groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId><version>${project.version}</version>
       <type>test-jar</type><scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- A target for backups. -->
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
