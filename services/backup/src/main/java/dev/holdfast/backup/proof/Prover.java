@@ -6,6 +6,7 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.GuestSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,12 +37,26 @@ public final class Prover {
         AutoCloseable entrust(ProcessHandle process) throws IOException;
     }
 
+    private static final Duration ASK_EVERY = Duration.ofMillis(100);
+
+    private final Workspace workspace;
+    private final Host host;
+    private final Settings settings;
+
     /** Copies are restored below that folder, which nothing else uses. */
-    public Prover(Path folder, Host host) {}
+    public Prover(Path folder, Host host) {
+        this(folder, host, Settings.DEFAULT);
+    }
+
+    Prover(Path folder, Host host, Settings settings) {
+        this.workspace = new Workspace(folder, host.node());
+        this.host = host;
+        this.settings = settings;
+    }
 
     /** Ends and deletes whatever an earlier process left. */
-    public void sweep() throws IOException {
-        throw new UnsupportedOperationException();
+    public synchronized void sweep() throws IOException {
+        workspace.sweep();
     }
 
     /**
@@ -53,6 +68,41 @@ public final class Prover {
      */
     public Proof prove(Archive archive, GuestSpec present, String target, String backup, boolean older, Progress progress)
             throws InterruptedException {
-        throw new UnsupportedOperationException();
+        return prove(BackupSource.of(archive), present, target, backup, older, progress);
+    }
+
+    synchronized Proof prove(BackupSource source, GuestSpec present, String target, String backup, boolean older, Progress progress)
+            throws InterruptedException {
+        Attempt attempt = new Attempt(source, workspace, host, settings, progress);
+        Optional<String> reason = host.reasonToYield();
+        if (reason.isEmpty()) {
+            // A platform thread that outlives the sandbox: the parent-death signal is bound to it.
+            Thread worker = Thread.ofPlatform().name("proof").start(() -> attempt.run(present, backup, older));
+            try {
+                while (reason.isEmpty() && !worker.join(ASK_EVERY)) {
+                    reason = host.reasonToYield();
+                }
+            } finally {
+                worker.interrupt();
+                awaitEnd(worker);
+                // On a thread that nobody interrupts.
+                awaitEnd(Thread.ofPlatform().name("proof-removal").start(attempt::cleanUp));
+            }
+        }
+        return attempt.receipt(target, reason.orElse("the proof was interrupted"));
+    }
+
+    private static void awaitEnd(Thread thread) {
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException again) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

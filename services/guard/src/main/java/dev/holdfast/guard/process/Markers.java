@@ -20,6 +20,9 @@ public final class Markers {
     /** The (virtual) machine's id: two clusters on one host may both have a node of the same name. */
     public static final String MACHINE = "HOLDFAST_MACHINE";
 
+    /** Carried in the place of {@link #MACHINE} by a restored copy that proves a backup: such a process is no guest. */
+    public static final String PROOF = "HOLDFAST_PROOF";
+
     private Markers() {}
 
     /**

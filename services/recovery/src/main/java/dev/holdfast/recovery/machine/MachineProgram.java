@@ -33,6 +33,9 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
      */
     public static final long USER = 60_999;
 
+    static final String NO_QEMU =
+            "machine: QEMU is not installed on this node: apt install qemu-system-x86 (or your system's package of it)";
+
     /**
      * @param live    the guest's live volume
      * @param address where its forwarded ports are taken
@@ -42,8 +45,7 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
     public static MachineProgram of(GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId)
             throws IOException {
         MachineSpec machine = spec.machine();
-        QemuProgram qemu = QemuProgram.find().orElseThrow(() -> new IOException(
-                "machine: QEMU is not installed on this node: apt install qemu-system-x86 (or your system's package of it)"));
+        QemuProgram qemu = QemuProgram.find().orElseThrow(() -> new IOException(NO_QEMU));
         String type = qemu.type(machine.type());
         Account account = account(spec);
         Prerequisites.check(machine, account == null || NativeCalls.effectiveUser() != 0 ? List.of() : account.options());

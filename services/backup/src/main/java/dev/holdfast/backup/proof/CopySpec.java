@@ -1,0 +1,156 @@
+package dev.holdfast.backup.proof;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MaskedSpec;
+import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.core.guest.Placeholders;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.guard.process.GuestSecrets;
+import dev.holdfast.recovery.spec.GuestSpecText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The specification of a backup, made fit to run as a copy. Whoever can add a backup wrote it, so it gets a secret or a disc of
+ * this node only if the guest's present specification names the same one.
+ */
+final class CopySpec {
+
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    private final GuestSpec stored;
+    private final GuestSpec present;
+    private final Placeholders values;
+    private final GuestSecrets secrets = new GuestSecrets();
+    private final Map<String, String> files = new HashMap<>();
+    private final GuestSpec spec;
+
+    /** @throws IOException if a secret's file cannot be used */
+    CopySpec(GuestSpec stored, GuestSpec present, Prover.Host host, Settings settings) throws IOException, NotProven {
+        this.stored = stored;
+        this.present = present;
+        this.values = Starter.values(stored, host.node(), host.holdfastLib().toAbsolutePath().toString(), host.allowedPrograms());
+        // Both refuse a program that this node does not allow.
+        stored.commandWith(values);
+        if (stored.probe() instanceof ProbeSpec.Command probe) {
+            values.command("probe.command", probe.command());
+        }
+        rememberPasswords();
+        this.spec = new GuestSpec(stored.name(), stored.command(), environment(), stored.volume(), stored.address(), stored.port(),
+                probe(settings), stored.restart(), stored.replication(), null, stored.requestedState(), stored.nodes(),
+                stored.stopGrace(), stored.drill(), null, null, null, machine());
+    }
+
+    /** As it runs in the sandbox. */
+    GuestSpec spec() {
+        return spec;
+    }
+
+    Placeholders values() {
+        return values;
+    }
+
+    /** Whether the backup runs what the guest runs now. If not, nothing that the copy says may leave the node. */
+    boolean isAsPresent() {
+        return stored.command().equals(present.command())
+                && stored.environment().equals(present.environment())
+                && timed(stored.probe(), ProbeTiming.DEFAULT).equals(timed(present.probe(), ProbeTiming.DEFAULT));
+    }
+
+    String masked(String text) {
+        return secrets.masked(text);
+    }
+
+    /** Writes the specification and its secrets into the folder that the copy sees as {@link Starter#GIVEN}. */
+    void write(Path folder) throws IOException {
+        Map<String, String> all = new HashMap<>(files);
+        all.put(Starter.SPEC, GuestSpecText.yaml(spec));
+        for (Map.Entry<String, String> file : all.entrySet()) {
+            Path written = Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
+    private void rememberPasswords() throws IOException {
+        List<String> passwords = new ArrayList<>();
+        MaskedSpec.of(stored, password -> {
+            passwords.add(password);
+            return password;
+        });
+        for (String password : passwords) {
+            if (!password.startsWith(Passwords.IN_FILE)) {
+                secrets.value("password", password);
+            }
+        }
+    }
+
+    private Map<String, String> environment() throws IOException, NotProven {
+        Map<String, String> environment = new HashMap<>(stored.environment());
+        for (Map.Entry<String, String> variable : stored.environmentWith(values).entrySet()) {
+            if (isNodesFile(variable.getValue())) {
+                environment.put(variable.getKey(), handedOver("environment." + variable.getKey(), variable.getValue()));
+            }
+        }
+        return environment;
+    }
+
+    private ProbeSpec probe(Settings settings) throws IOException, NotProven {
+        ProbeTiming given = stored.probe().timing();
+        Duration timeout = given.timeout().compareTo(settings.leastProbeTimeout()) > 0 ? given.timeout() : settings.leastProbeTimeout();
+        ProbeTiming timing = new ProbeTiming(INTERVAL, timeout, given.failuresBeforeDown(), given.startWithin());
+        if (stored.probe() instanceof ProbeSpec.Sql sql && sql.password() != null && isNodesFile(sql.password())) {
+            return new ProbeSpec.Sql(sql.url(), sql.user(), handedOver("probe.password", sql.password()), sql.query(), timing);
+        }
+        return timed(stored.probe(), timing);
+    }
+
+    private static ProbeSpec timed(ProbeSpec probe, ProbeTiming timing) {
+        return switch (probe) {
+            case ProbeSpec.Tcp _ -> new ProbeSpec.Tcp(timing);
+            case ProbeSpec.Agent _ -> new ProbeSpec.Agent(timing);
+            case ProbeSpec.Command command -> new ProbeSpec.Command(command.command(), timing);
+            case ProbeSpec.Http http -> new ProbeSpec.Http(http.path(), http.leastStatus(), http.mostStatus(), timing);
+            case ProbeSpec.Sql sql -> new ProbeSpec.Sql(sql.url(), sql.user(), sql.password(), sql.query(), timing);
+        };
+    }
+
+    /** A file of the volume is read in the sandbox. */
+    private static boolean isNodesFile(String value) {
+        return value.startsWith(Passwords.IN_FILE) && !value.startsWith(Passwords.IN_FILE + Starter.VOLUME + "/");
+    }
+
+    private String handedOver(String field, String reference) throws IOException, NotProven {
+        boolean named = present.environmentWith(values).containsValue(reference)
+                || present.probe() instanceof ProbeSpec.Sql sql && reference.equals(sql.password());
+        if (!named) {
+            throw new NotProven(field + " of the backup names a secret's file that the guest does not name now: prove a newer backup");
+        }
+        String name = "secret-" + files.size();
+        files.put(name, secrets.value(field, reference) + "\n");
+        return Passwords.IN_FILE + Starter.GIVEN.resolve(name);
+    }
+
+    /** A disc outside the volume is not in the backup. The machine boots without it, unless it is still the guest's. */
+    private MachineSpec machine() {
+        MachineSpec machine = stored.machine();
+        if (machine == null) {
+            return null;
+        }
+        List<Path> discs = NamedPaths.discs(present);
+        List<MachineDisk> disks = machine.disks().stream()
+                .filter(disk -> !disk.file().startsWith("/") || discs.contains(Path.of(disk.file())))
+                .toList();
+        return new MachineSpec(machine.memoryBytes(), machine.cpus(), machine.cpu(), machine.type(), machine.firmware(), disks,
+                machine.network(), machine.agent(), machine.clock(), machine.accelerator());
+    }
+}

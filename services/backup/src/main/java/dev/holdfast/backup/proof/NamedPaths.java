@@ -1,0 +1,86 @@
+package dev.holdfast.backup.proof;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.core.guest.Placeholders;
+import dev.holdfast.core.guest.ProbeSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The paths of the node that a specification names.
+ *
+ * @param code programs, scripts, libraries and class paths: they need what lies beside them
+ * @param other all others
+ */
+record NamedPaths(Set<Path> code, Set<Path> other) {
+
+    private static final Set<String> BEFORE_CODE = Set.of("-cp", "-classpath", "--class-path", "-p", "--module-path", "-jar");
+    private static final Pattern CODE_SETTING = Pattern.compile("(--(class|module)-path|[A-Z_]*PATH|[A-Z_]+_HOME)=.*", Pattern.DOTALL);
+    private static final Pattern CODE_NAME = Pattern.compile("/opt/.*|.*/(s?bin|lib)|.*\\.(jar|py|js|sh|rb|pl|php)");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s:=,;\"'<>|&()]+");
+
+    static NamedPaths of(GuestSpec spec, Placeholders values) {
+        NamedPaths named = new NamedPaths(new TreeSet<>(), new TreeSet<>(discs(spec)));
+        Map<String, String> environment = spec.environmentWith(values);
+        String path = environment.getOrDefault("PATH", nodesPath());
+        environment.forEach((name, value) -> named.add(name + "=" + value, false));
+        named.addCommand(spec.machine() == null ? values.expand("command", spec.command()) : List.of("qemu-system-x86_64"), path);
+        if (spec.probe() instanceof ProbeSpec.Command probe) {
+            named.addCommand(values.expand("probe.command", probe.command()), path);
+        }
+        return named;
+    }
+
+    /** What a guest inherits. */
+    static String nodesPath() {
+        return System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+    }
+
+    /** The images of discs outside the volume that are on this node. */
+    static List<Path> discs(GuestSpec spec) {
+        return spec.machine() == null ? List.of() : spec.machine().disks().stream()
+                .map(disk -> Path.of(disk.file())).filter(Path::isAbsolute).filter(Files::isRegularFile).toList();
+    }
+
+    /** Where a shell would find the program. */
+    static Optional<Path> find(String program, String path) {
+        return Stream.of(path.split(":")).map(folder -> Path.of(folder).resolve(program))
+                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+    }
+
+    private void addCommand(List<String> command, String path) {
+        find(command.getFirst(), path).ifPresent(program -> code.add(program.normalize()));
+        for (int i = 1; i < command.size(); i++) {
+            add(command.get(i), BEFORE_CODE.contains(command.get(i - 1)));
+        }
+    }
+
+    private void add(String text, boolean isCode) {
+        if (text.contains(Passwords.IN_FILE)) {
+            return;
+        }
+        // Whole, for a path with blanks; then word by word, for a script.
+        Stream<String> whole = Stream.of(text.substring(text.indexOf('=') + 1).split(":"))
+                .filter(each -> Files.exists(Path.of(withoutStar(each))));
+        Stream.concat(whole, BETWEEN_WORDS.splitAsStream(text)).filter(word -> word.startsWith("/")).forEach(word -> {
+            Path path = Path.of(withoutStar(word)).normalize();
+            (isCode || CODE_SETTING.matcher(text).matches() || looksLikeCode(path) ? code : other).add(path);
+        });
+    }
+
+    private static String withoutStar(String word) {
+        return word.endsWith("/*") ? word.substring(0, word.length() - 1) : word;
+    }
+
+    private static boolean looksLikeCode(Path path) {
+        return CODE_NAME.matcher(path.toString()).matches() || Files.isRegularFile(path) && Files.isExecutable(path);
+    }
+}
