@@ -210,9 +210,7 @@ public final class DirectoryDriver implements VolumeDriver {
 
     @Override
     public ReadableSnapshot read(String guest, String snapshot) throws IOException {
-        GuestVolume volume = volume(guest);
-        Stored stored = volume.use(snapshot).orElseThrow(() -> notHere(snapshot));
-        return new HeldSnapshot(volume, stored.manifest().summary(), stored.folder());
+        return volume(guest).read(snapshot).orElseThrow(() -> notHere(snapshot));
     }
 
     private static NoSuchFileException notHere(String snapshot) {

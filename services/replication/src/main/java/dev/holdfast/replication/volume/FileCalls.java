@@ -24,7 +24,7 @@ final class FileCalls extends LinuxCalls {
     static final int ABSOLUTE = -100;
 
     static final int READ = 0;
-    private static final int WRITE = 1;
+    static final int WRITE = 1;
     static final int NONBLOCK = 04000;
     /** Only to name the file: nothing is opened that could block or take notice. */
     static final int PATH = 010000000;
@@ -40,6 +40,7 @@ final class FileCalls extends LinuxCalls {
 
     private static final int SEEK_DATA = 3;
     private static final int KEEP_SIZE = 1;
+    private static final int PUNCH_HOLE = 2;
     /** Instead of nanoseconds: this time stays. */
     private static final long UTIME_OMIT = (1 << 30) - 2;
     private static final long SECOND = 1_000_000_000L;
@@ -54,6 +55,7 @@ final class FileCalls extends LinuxCalls {
     private static final MethodHandle FALLOCATE =
             call("fallocate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
     private static final MethodHandle FSYNC = call("fsync", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle SYNCFS = call("syncfs", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
     private static final MethodHandle STATX =
             call("statx", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS));
     private static final MethodHandle GETDENTS =
@@ -177,6 +179,27 @@ final class FileCalls extends LinuxCalls {
             throw thrown(failure);
         } finally {
             close(descriptor);
+        }
+    }
+
+    /** Frees these bytes of an open file, which then read as zeros; nothing where the file system cannot do that. */
+    void punchHole(int descriptor, long offset, long bytes, String path) throws IOException {
+        try {
+            int failed = (int) FALLOCATE.invokeExact(state, descriptor, KEEP_SIZE | PUNCH_HOLE, offset, bytes);
+            if (failed < 0 && errno() != EOPNOTSUPP) {
+                checked(failed, path);
+            }
+        } catch (Throwable failure) {
+            throw thrown(failure);
+        }
+    }
+
+    /** Syncs the whole file system that the open file is on. */
+    void syncFileSystem(int descriptor, String path) throws IOException {
+        try {
+            checked((int) SYNCFS.invokeExact(state, descriptor), path);
+        } catch (Throwable failure) {
+            throw thrown(failure);
         }
     }
 

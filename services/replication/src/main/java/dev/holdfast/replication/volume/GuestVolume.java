@@ -45,6 +45,14 @@ final class GuestVolume {
         return found;
     }
 
+    /** As {@link #use}, without the manifest in memory. */
+    synchronized Optional<ReadableSnapshot> read(String snapshot) {
+        Optional<ReadableSnapshot> found =
+                store.place(snapshot).flatMap(folder -> store.summary(folder).map(summary -> new HeldSnapshot(this, summary, folder)));
+        found.ifPresent(held -> uses.merge(snapshot, 1, Integer::sum));
+        return found;
+    }
+
     synchronized void release(String snapshot) {
         uses.computeIfPresent(snapshot, (id, count) -> count == 1 ? null : count - 1);
     }

@@ -175,7 +175,12 @@ final class ManifestFormat {
         return digest.digest();
     }
 
-    private static Manifest decode(DataInputStream in) throws IOException {
+    /**
+     * Reads up to the first entry, for a reader that takes one {@link #next} at a time. That reader checks checksum and paths itself.
+     *
+     * @return the manifest without its entries
+     */
+    static Manifest head(DataInputStream in) throws IOException {
         Form form = Form.of(in.readLong());
         String guest = text(in);
         String id = text(in);
@@ -184,23 +189,32 @@ final class ManifestFormat {
         Duration takenAt = Duration.ofNanos(in.readLong());
         String owner = text(in);
         Incarnation incarnation = new Incarnation(in.readLong(), in.readLong());
-        List<Entry> entries = entries(form, in);
+        return new Manifest(guest, new Snapshot(id, epoch, sequence, takenAt, owner, incarnation), form, List.of());
+    }
+
+    private static Manifest decode(DataInputStream in) throws IOException {
+        Manifest head = head(in);
+        List<Entry> entries = new ArrayList<>();
+        for (int left = count(in); left > 0; left--) {
+            entries.add(next(head.form(), in));
+        }
         if (in.available() > 0) {
             throw new InvalidManifest("manifest: " + in.available() + " bytes after its last entry");
         }
-        return new Manifest(guest, new Snapshot(id, epoch, sequence, takenAt, owner, incarnation), form, entries);
+        return new Manifest(head.guest(), head.snapshot(), head.form(), entries);
     }
 
-    private static List<Entry> entries(Form form, DataInputStream in) throws IOException {
+    /** How many entries follow the head. */
+    static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 1 || count > MAX_ENTRIES) {
             throw new InvalidManifest("manifest: " + count + " entries, must be 1 to " + MAX_ENTRIES);
         }
-        List<Entry> entries = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            entries.add(form == Form.PLAIN ? plainEntry(in) : entry(in));
-        }
-        return entries;
+        return count;
+    }
+
+    static Entry next(Form form, DataInputStream in) throws IOException {
+        return form == Form.PLAIN ? plainEntry(in) : entry(in);
     }
 
     private static Entry plainEntry(DataInputStream in) throws IOException {

@@ -1,6 +1,7 @@
 package dev.holdfast.replication.volume;
 
 import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +43,12 @@ final class Names {
         StringBuilder readable = new StringBuilder();
         name.chars().forEach(each -> readable.append(each < 0x80 ? String.valueOf((char) each) : "\\x%02x".formatted(each)));
         return readable.toString();
+    }
+
+    /** The bytes of a file's absolute path, which its URI keeps. */
+    static String absolute(Path file) {
+        String path = URLDecoder.decode(file.toUri().getRawPath().replace("+", "%2B"), StandardCharsets.ISO_8859_1);
+        return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
     /**

@@ -47,6 +47,11 @@ final class SnapshotStore {
         return SnapshotName.isValid(id) ? folder(id).flatMap(SnapshotStore::open) : Optional.empty();
     }
 
+    /** Where it lies, if it is complete. A manifest that was listed before is not read again. */
+    Optional<Path> place(String id) {
+        return SnapshotName.isValid(id) ? folder(id).filter(folder -> summary(folder).isPresent()) : Optional.empty();
+    }
+
     /** Names of directories that look like snapshots and cannot be read as such. */
     List<String> damaged() throws IOException {
         List<String> damaged = new ArrayList<>();
@@ -77,7 +82,7 @@ final class SnapshotStore {
                 .findFirst();
     }
 
-    private Optional<StoredSnapshot> summary(Path folder) {
+    Optional<StoredSnapshot> summary(Path folder) {
         StoredSnapshot summary = summaries.get(folder.getFileName().toString());
         if (summary != null) {
             return Optional.of(summary);

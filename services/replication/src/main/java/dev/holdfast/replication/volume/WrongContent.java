@@ -1,9 +1,7 @@
 package dev.holdfast.replication.volume;
 
-import java.io.IOException;
-
 /** A block is not what the manifest says. */
-final class WrongContent extends IOException {
+final class WrongContent extends SnapshotDamaged {
 
     WrongContent(String message) {
         super(message);

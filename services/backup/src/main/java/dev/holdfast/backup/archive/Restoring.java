@@ -1,0 +1,103 @@
+package dev.holdfast.backup.archive;
+
+import dev.holdfast.backup.BackupException;
+import dev.holdfast.backup.Progress;
+import dev.holdfast.backup.archive.Description.Device;
+import dev.holdfast.backup.restic.Repository;
+import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.replication.volume.ManifestFile;
+import dev.holdfast.replication.volume.ManifestFile.Counts;
+import dev.holdfast.replication.volume.ReadableSnapshot.Layout;
+import dev.holdfast.replication.volume.RestoredFolder;
+import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.replication.volume.Unpacking;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Brings a whole backup back into a folder. */
+final class Restoring {
+
+    private static final long NOTHING_LEFT = 1024 * 1024;
+
+    private final Repository repository;
+    private final String id;
+    private final Description description;
+    private final Progress progress;
+
+    Restoring(Repository repository, String id, Description description, Progress progress) {
+        this.repository = repository;
+        this.id = id;
+        this.description = description;
+        this.progress = progress;
+    }
+
+    void into(Path folder) throws IOException, BackupException, InterruptedException {
+        try (RestoredFolder restored = RestoredFolder.begin(folder)) {
+            requireRoom(folder, description.room());
+            Counts counts = description.counts();
+            fetch(repository, id, "/" + Description.VOLUME, restored.scratch(), counts.storedBytes(), progress);
+            for (Device device : description.devices()) {
+                try (FileChannel image = create(folder.resolve(device.file()))) {
+                    SparseOutput.fetch(repository, device.snapshot(), "/" + device.file(), device.bytes(), image, progress);
+                }
+            }
+            Path volume = restored.scratch().resolve(Description.VOLUME);
+            Path data = volume.resolve(description.folder());
+            if (description.layout() == Layout.FILES) {
+                restored.adopt(data, counts.files(), counts.bytes(), done -> progress.at("checking", done, counts.bytes()));
+            } else {
+                new Unpacking(data, done -> progress.at("checking", done, counts.bytes())).all(manifest(volume), restored);
+            }
+        }
+    }
+
+    private ManifestFile manifest(Path volume) throws IOException {
+        Path file = volume.resolve(Description.MANIFEST);
+        if (!Files.isDirectory(volume, LinkOption.NOFOLLOW_LINKS) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new SnapshotDamaged("it has no manifest");
+        }
+        ManifestFile manifest = ManifestFile.open(file);
+        if (!manifest.counts().equals(description.counts())) {
+            throw new SnapshotDamaged("its manifest does not fit its description");
+        }
+        return manifest;
+    }
+
+    /** A new file that only its owner may read. */
+    static FileChannel create(Path file) throws IOException {
+        return FileChannel.open(
+                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    /** Restores what the pattern names. A disk that fills up here says nothing about the backup or the target. */
+    static void fetch(Repository repository, String id, String pattern, Path folder, long bytes, Progress progress)
+            throws IOException, BackupException, InterruptedException {
+        try {
+            repository.restore(id, folder, List.of("--include", pattern), bytes, progress);
+        } catch (BackupException failed) {
+            String said = failed.getMessage().toLowerCase(Locale.ROOT);
+            boolean here = failed.kind() != Kind.FULL && (said.contains("no space left") || said.contains("quota exceeded"));
+            if (here || Files.getFileStore(folder).getUsableSpace() < NOTHING_LEFT) {
+                throw new BackupException(Kind.OTHER, "No room is left in " + folder.getParent() + ". Free some, or restore elsewhere.");
+            }
+            throw failed;
+        }
+    }
+
+    static void requireRoom(Path folder, long bytes) throws IOException, BackupException {
+        long free = Files.getFileStore(folder).getUsableSpace();
+        if (free < bytes) {
+            throw new BackupException(Kind.OTHER, "The restore needs %d MB in %s, and %d MB are free. Free some, or restore elsewhere."
+                    .formatted(Math.ceilDiv(bytes, 1_000_000), folder, free / 1_000_000));
+        }
+    }
+}
