@@ -4,6 +4,7 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.Target;
+import dev.holdfast.backup.remote.TargetStore;
 import dev.holdfast.backup.restic.Repository;
 import dev.holdfast.backup.restic.ResticSnapshot;
 import dev.holdfast.core.backup.Backup;
@@ -88,18 +89,23 @@ public final class Archive {
     public Backup make(ReadableSnapshot source, Job job, Progress progress) throws BackupException, InterruptedException {
         long began = System.nanoTime();
         String engine = Repository.engine();
-        boolean first = false;
         if (job.parent() == null) {
             new Catalogue(target, work).admit(guest);
-            first = repository.snapshots().stream().noneMatch(Tags::isBackup);
         }
+        Set<String> present;
+        try (TargetStore store = TargetStore.of(target)) {
+            present = store.list(guest, "snapshots").keySet();
+        }
+        // restic fails on a parent that was thinned out.
+        String parent = job.parent() != null && !job.thorough() && present.contains(job.parent()) ? job.parent() : null;
         try {
-            Making.Made made = new Making(repository, guest, source, job, progress).run(work.resolve("making").resolve(guest));
+            Making.Made made = new Making(repository, guest, source, job, progress).run(work.resolve("making").resolve(guest), parent);
             Repository.Summary summary = made.summary();
             return new Backup(
                     summary.id(), target.name(), job.node(), source.snapshot().snapshot(), job.dataAt(),
                     Instant.now().truncatedTo(ChronoUnit.MILLIS), made.description().files(), made.description().bytes(), summary.added(),
-                    first, Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS), engine, summary.remarks());
+                    present.isEmpty(), Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS), engine,
+                    summary.remarks());
         } catch (IOException unreadable) {
             endIfInterrupted();
             throw Making.unreadable(guest, describe(unreadable));

@@ -131,7 +131,7 @@ final class Browsing {
         Entry entry = oneFile(path, items.stream().map(Browsing::entry).toList());
         ManifestFile.Item item = items.getFirst();
         if (entry.bytes() > 0) {
-            Restoring.fetch(repository, id, VolumePath.ofBytes(item.stored()).pattern(description.root()), scratch, item.bytes(), progress);
+            restore(VolumePath.ofBytes(item.stored()), item.bytes(), progress);
         }
         Path tree = scratch.resolve(Description.VOLUME).resolve(description.folder());
         new Unpacking(tree, done -> progress.at("checking", done, item.bytes())).one(manifest, item, to);
@@ -146,7 +146,7 @@ final class Browsing {
             SparseOutput.fetch(repository, id, path.below(description.root()), entry.bytes(), to, progress);
             return entry;
         }
-        Restoring.fetch(repository, id, path.pattern(description.root()), scratch, entry.bytes(), progress);
+        restore(path, entry.bytes(), progress);
         String wanted = path.below(description.root());
         int top = RestoredFolder.bytesOf(scratch).length();
         try (Stream<Path> fetched = Files.walk(scratch)) {
@@ -157,6 +157,10 @@ final class Browsing {
             SparseOutput.copy(file, entry.bytes(), to, progress);
         }
         return entry;
+    }
+
+    private void restore(VolumePath path, long bytes, Progress progress) throws BackupException, InterruptedException {
+        repository.restore(id, scratch, List.of("--include", path.pattern(description.root())), bytes, progress);
     }
 
     private Entry oneFile(VolumePath path, List<Entry> found) throws BackupException {

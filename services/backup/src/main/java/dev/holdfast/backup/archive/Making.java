@@ -59,9 +59,10 @@ final class Making {
      * Stores the devices, then the rest.
      *
      * @param stage where restic runs; made anew, and deleted in the end
+     * @param parent the backup whose unchanged files are not read again; null to read all
      * @throws IOException if the source cannot be read
      */
-    Made run(Path stage) throws IOException, BackupException, InterruptedException {
+    Made run(Path stage, String parent) throws IOException, BackupException, InterruptedException {
         Path folder = source.folder().toAbsolutePath();
         boolean parts = source.layout() == Layout.PARTS;
         String name = parts ? TREE : folder.getFileName().toString();
@@ -75,7 +76,7 @@ final class Making {
                 job.dataAt(), source.layout(), name, counts, devices());
         try {
             long own = prepare(stage, parts ? folder : folder.getParent(), description);
-            Summary summary = store(stage, description);
+            Summary summary = store(stage, description, parent);
             requireWhole(summary, counts.storedFiles() + 2, counts.storedBytes() + own);
             return new Made(
                     new Summary(summary.id(), summary.files(), summary.bytes(), summary.added() + addedByDevices, summary.remarks()),
@@ -114,13 +115,11 @@ final class Making {
         return bytes.length;
     }
 
-    private Summary store(Path stage, Description description) throws BackupException, InterruptedException {
-        String parent = job.thorough() ? null : job.parent();
+    private Summary store(Path stage, Description description, String parent) throws BackupException, InterruptedException {
         try {
             return repository.backup(stage, arguments(description, parent), progress);
         } catch (BackupException failed) {
-            boolean mayBeTheParent = parent != null && (failed.kind() == Kind.OTHER || failed.kind() == Kind.DAMAGED);
-            if (!mayBeTheParent) {
+            if (parent == null || failed.kind() != Kind.DAMAGED) {
                 throw failed;
             }
             LOG.info("backing up {} again without the backup before it: {}", guest, failed.getMessage());

@@ -19,13 +19,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** Brings a whole backup back into a folder. */
 final class Restoring {
-
-    private static final long NOTHING_LEFT = 1024 * 1024;
 
     private final Repository repository;
     private final String id;
@@ -43,7 +40,7 @@ final class Restoring {
         try (RestoredFolder restored = RestoredFolder.begin(folder)) {
             requireRoom(folder, description.room());
             Counts counts = description.counts();
-            fetch(repository, id, "/" + Description.VOLUME, restored.scratch(), counts.storedBytes(), progress);
+            repository.restore(id, restored.scratch(), List.of("--include", "/" + Description.VOLUME), counts.storedBytes(), progress);
             for (Device device : description.devices()) {
                 try (FileChannel image = create(folder.resolve(device.file()))) {
                     SparseOutput.fetch(repository, device.snapshot(), "/" + device.file(), device.bytes(), image, progress);
@@ -78,22 +75,7 @@ final class Restoring {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Restores what the pattern names. A disk that fills up here says nothing about the backup or the target. */
-    static void fetch(Repository repository, String id, String pattern, Path folder, long bytes, Progress progress)
-            throws IOException, BackupException, InterruptedException {
-        try {
-            repository.restore(id, folder, List.of("--include", pattern), bytes, progress);
-        } catch (BackupException failed) {
-            String said = failed.getMessage().toLowerCase(Locale.ROOT);
-            boolean here = failed.kind() != Kind.FULL && (said.contains("no space left") || said.contains("quota exceeded"));
-            if (here || Files.getFileStore(folder).getUsableSpace() < NOTHING_LEFT) {
-                throw new BackupException(Kind.OTHER, "No room is left in " + folder.getParent() + ". Free some, or restore elsewhere.");
-            }
-            throw failed;
-        }
-    }
-
-    static void requireRoom(Path folder, long bytes) throws IOException, BackupException {
+    private static void requireRoom(Path folder, long bytes) throws IOException, BackupException {
         long free = Files.getFileStore(folder).getUsableSpace();
         if (free < bytes) {
             throw new BackupException(Kind.OTHER, "The restore needs %d MB in %s, and %d MB are free. Free some, or restore elsewhere."
