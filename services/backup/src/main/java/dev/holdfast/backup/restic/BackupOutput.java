@@ -49,7 +49,7 @@ final class BackupOutput implements Consumer<String> {
     }
 
     /** restic 0.14 may put a terminal's control characters before a line. */
-    private static JsonNode parsed(String line) {
+    static JsonNode parsed(String line) {
         try {
             return JSON.readTree(line.substring(Math.max(0, line.indexOf('{'))));
         } catch (IOException notJson) {

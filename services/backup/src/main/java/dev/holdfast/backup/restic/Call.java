@@ -24,8 +24,8 @@ import java.util.function.Supplier;
  */
 record Call(List<String> arguments, Path directory, Feed feed, OutputStream out, LongSupplier count, LongConsumer written) {
 
-    /** Commands that change nothing. They take no lock, so they neither leave one nor wait for one. */
-    private static final Set<String> READING =
+    /** Most of these only read. Without a lock they neither leave one nor wait for one. */
+    private static final Set<String> WITHOUT_LOCK =
             Set.of("cat", "check", "diff", "dump", "find", "list", "ls", "restore", "snapshots", "stats", "unlock", "init");
 
     /** A command whose output is progress. */
@@ -46,7 +46,7 @@ record Call(List<String> arguments, Path directory, Feed feed, OutputStream out,
     }
 
     boolean locks() {
-        return !READING.contains(command());
+        return !WITHOUT_LOCK.contains(command());
     }
 
     /** Only a backup has a cache. Whatever reads must see what the target holds, or damage there would go unnoticed. */

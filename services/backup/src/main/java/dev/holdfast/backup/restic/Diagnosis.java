@@ -29,13 +29,26 @@ final class Diagnosis {
     }
 
     boolean isLocked() {
-        return ending.code() == 11 || says("repository is already locked");
+        return !ending.isGood() && (ending.code() == 11 || says("repository is already locked"));
     }
 
-    /** Before 0.19, restic ends with 0 although a path is missing. */
-    Optional<BackupException> ofSource() {
-        return line("does not exist, skipping|cannot be accessed, skipping")
-                .or(() -> ending.code() == 3 && command.equals("backup") ? Optional.of(summary()) : Optional.empty())
+    /** Empty if the run succeeded. restic ends with 0 also when it has left out a missing path, or a snapshot that it could not fetch. */
+    Optional<BackupException> trouble() {
+        if (ending.cut() != null) {
+            return Optional.of(unreadSource(trouble.target().scrubbed(ending.cut())));
+        }
+        if (!ending.isGood()) {
+            return Optional.of(failure());
+        }
+        return ofSource()
+                .or(() -> ending.remarks().stream()
+                        .filter(line -> has(line, "^(could not load snapshot|Ignoring \")"))
+                        .flatMap(line -> ofConnection(line).stream())
+                        .findFirst());
+    }
+
+    private Optional<BackupException> ofSource() {
+        return line("does not exist, skipping|cannot be accessed, skipping|all (target|source) directories/files do not exist")
                 .map(Diagnosis::unreadSource);
     }
 
@@ -45,7 +58,7 @@ final class Diagnosis {
     }
 
     /** What restic said last counts most: earlier remarks may be of a trouble that it overcame. */
-    BackupException failure() {
+    private BackupException failure() {
         if (ending.verdict() == Watch.Verdict.SILENT) {
             return trouble.silent(trouble.target().options().silence());
         }
@@ -68,7 +81,7 @@ final class Diagnosis {
                                 + summary() + "). Check the target with: holdfast backup target check " + trouble.target()));
     }
 
-    private Optional<BackupException> ofConnection(String line) {
+    private Optional<BackupException> ofConnection(Remarks.Line line) {
         if (has(line, "connection refused")) {
             return Optional.of(trouble.refused());
         }
@@ -80,14 +93,14 @@ final class Diagnosis {
         }
         Matcher network = Pattern.compile("no such host|no route to host|network is unreachable|i/o timeout|connection reset|broken pipe"
                         + "|TLS handshake timeout|request timeout|HTTP response to HTTPS client|dial tcp.*|(?<=\": )EOF|\\(50[234]\\)")
-                .matcher(line);
-        return network.find() ? Optional.of(trouble.unreachable(network.group())) : Optional.empty();
+                .matcher(line.written());
+        return network.find() ? Optional.of(trouble.unreachable(trouble.target().scrubbed(network.group()))) : Optional.empty();
     }
 
-    private Optional<BackupException> ofStorage(String line) {
+    private Optional<BackupException> ofStorage(Remarks.Line line) {
         if (has(line, "no space left on device|disk quota exceeded")) {
             // A server's words never come through, so such a line is about a folder of this machine.
-            return Optional.of(line.contains(trouble.target().place() + "/") ? trouble.full() : noRoomHere(line));
+            return Optional.of(line.written().contains(trouble.target().place() + "/") ? trouble.full() : noRoomHere(line));
         }
         if (has(line, "\\(507\\)")) {
             return Optional.of(trouble.full());
@@ -105,15 +118,15 @@ final class Diagnosis {
             return Optional.of(trouble.of(
                     Kind.DAMAGED, "does not have that backup of " + repository + ". It may have been thinned out. Choose another one"));
         }
-        return has(line, DAMAGE) ? Optional.of(trouble.damaged(repository, line)) : Optional.empty();
+        return has(line, DAMAGE) ? Optional.of(trouble.damaged(repository, line.shown())) : Optional.empty();
     }
 
-    private static BackupException noRoomHere(String line) {
+    private static BackupException noRoomHere(Remarks.Line line) {
         return new BackupException(Kind.OTHER, "A disk of this machine is full (" + line + "). Make room there, then try again");
     }
 
     private String summary() {
-        List<String> all = ending.remarks();
+        List<String> all = ending.shown();
         return all.isEmpty() ? "no message" : all.size() == 1 ? all.getFirst() : all.getFirst() + "; " + all.getLast();
     }
 
@@ -122,10 +135,10 @@ final class Diagnosis {
     }
 
     private Optional<String> line(String pattern) {
-        return ending.remarks().stream().filter(line -> has(line, pattern)).findFirst();
+        return ending.remarks().stream().filter(line -> has(line, pattern)).map(Remarks.Line::shown).findFirst();
     }
 
-    private static boolean has(String line, String pattern) {
-        return Pattern.compile(pattern).matcher(line).find();
+    private static boolean has(Remarks.Line line, String pattern) {
+        return Pattern.compile(pattern).matcher(line.written()).find();
     }
 }

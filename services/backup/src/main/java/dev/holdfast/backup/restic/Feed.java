@@ -30,9 +30,8 @@ final class Feed {
             if (written != length) {
                 throw new IOException("it has " + written + " bytes instead of " + length);
             }
+            toRestic(stdin, OutputStream::close);
             waitsForRestic = true;
-            resticLeft = true;
-            stdin.close();
         } catch (IOException | RuntimeException failed) {
             problem = resticLeft ? null : Objects.requireNonNullElse(failed.getMessage(), failed.toString());
         }
@@ -45,6 +44,17 @@ final class Feed {
 
     boolean waitsForSource() {
         return !waitsForRestic;
+    }
+
+    private void toRestic(OutputStream stdin, Repository.Writer step) throws IOException {
+        waitsForRestic = true;
+        try {
+            step.writeTo(stdin);
+        } catch (IOException closed) {
+            resticLeft = true;
+            throw closed;
+        }
+        waitsForRestic = false;
     }
 
     /** Leaves stdin open when the writer closes it. */
@@ -66,14 +76,7 @@ final class Feed {
             if (written + count > length) {
                 throw new IOException("it has more than " + length + " bytes");
             }
-            waitsForRestic = true;
-            try {
-                stdin.write(bytes, offset, count);
-            } catch (IOException closed) {
-                resticLeft = true;
-                throw closed;
-            }
-            waitsForRestic = false;
+            toRestic(stdin, out -> out.write(bytes, offset, count));
             written += count;
         }
     }

@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,14 +78,17 @@ public final class Repository {
         List<String> lines = new ArrayList<>();
         run(List.of("snapshots", "--json"), lines::add);
         try {
-            String list = lines.stream().filter(line -> line.startsWith("[")).findFirst().orElse("[]");
+            String list = lines.stream()
+                    .filter(line -> line.startsWith("[") || line.equals("null"))
+                    .findFirst()
+                    .orElseThrow(IOException::new);
             return new ObjectMapper()
                     .readTree(list)
                     .valueStream()
                     .map(Repository::snapshot)
                     .sorted(Comparator.comparing(ResticSnapshot::time).thenComparing(ResticSnapshot::id))
                     .toList();
-        } catch (IOException | DateTimeException unreadable) {
+        } catch (IOException unreadable) {
             throw new TargetTrouble(target).damaged(name, "its list of snapshots is malformed or larger than 64 MiB");
         }
     }
@@ -115,13 +119,13 @@ public final class Repository {
         long most = expectedBytes > 0 ? expectedBytes : Long.MAX_VALUE;
         AtomicLong done = new AtomicLong();
         LongConsumer written = bytes -> progress.at("restoring", done.accumulateAndGet(Math.min(bytes, most), Math::max), expectedBytes);
-        restic.call(new Call(arguments, null, null, OutputStream.nullOutputStream(), () -> 0, written));
+        read(new Call(arguments, null, null, OutputStream.nullOutputStream(), () -> 0, written));
         written.accept(expectedBytes);
     }
 
     /** Runs {@code restic dump} for one file. The stream is flushed, not closed. */
     public void dump(String id, String path, OutputStream to) throws BackupException, InterruptedException {
-        restic.call(Call.of(List.of("dump", "--", id, path), to));
+        read(Call.of(List.of("dump", "--", id, path), to));
     }
 
     /**
@@ -135,6 +139,21 @@ public final class Repository {
     /** Takes a shared lock and gives it back, which writes to the target and leaves nothing there. */
     public void tryLocking() throws BackupException, InterruptedException {
         run(List.of("key", "list"), _ -> {});
+    }
+
+    /** Without a lock, thinning may move data while it is read. That looks like damage, but it replaces the index too. */
+    private void read(Call call) throws BackupException, InterruptedException {
+        try (TargetStore store = TargetStore.of(target)) {
+            Set<String> index = store.list(name, "index").keySet();
+            try {
+                restic.call(call);
+            } catch (BackupException failed) {
+                if (failed.kind() == Kind.DAMAGED && !store.list(name, "index").keySet().containsAll(index)) {
+                    throw new TargetTrouble(target).of(Kind.OTHER, "was thinned out while " + name + " was read. Try again");
+                }
+                throw failed;
+            }
+        }
     }
 
     /** Before 0.17, restic's summary has a short id and the added bytes before compression. The target's lists have what is missing. */
@@ -177,9 +196,18 @@ public final class Repository {
     private static ResticSnapshot snapshot(JsonNode listed) {
         return new ResticSnapshot(
                 listed.path("id").asText(),
-                OffsetDateTime.parse(listed.path("time").asText()).toInstant(),
+                time(listed.path("time").asText()),
                 listed.path("hostname").asText(),
                 listed.path("tags").valueStream().map(JsonNode::asText).toList());
+    }
+
+    /** One snapshot with a strange time must not hide the others. */
+    private static Instant time(String text) {
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeException strange) {
+            return Instant.EPOCH;
+        }
     }
 
     private static List<String> joined(List<String> first, List<String> second) {

@@ -26,23 +26,16 @@ final class Restic {
     /** Returns the remarks of a run that succeeded. */
     List<String> call(Call call) throws BackupException, InterruptedException {
         Run.Ending ending = run(call);
-        if (!ending.isGood() && diagnosis(call, ending).isLocked()) {
+        if (diagnosis(call, ending).isLocked()) {
             run(UNLOCK);
             // A stream cannot be read twice. The next call finds the stale lock gone.
             ending = call.feed() == null ? run(call) : ending;
         }
-        Optional<String> cut = Optional.ofNullable(call.feed()).flatMap(Feed::problem);
-        if (cut.isPresent() && ending.verdict() == Watch.Verdict.WORKING) {
-            throw Diagnosis.unreadSource(target.scrubbed(cut.get()));
+        Optional<BackupException> trouble = diagnosis(call, ending).trouble();
+        if (trouble.isPresent()) {
+            throw trouble.get();
         }
-        if (!ending.isGood()) {
-            throw diagnosis(call, ending).failure();
-        }
-        Optional<BackupException> unread = diagnosis(call, ending).ofSource();
-        if (unread.isPresent()) {
-            throw unread.get();
-        }
-        return ending.remarks();
+        return ending.shown();
     }
 
     private Run.Ending run(Call call) throws BackupException, InterruptedException {

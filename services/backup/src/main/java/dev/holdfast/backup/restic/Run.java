@@ -2,6 +2,7 @@ package dev.holdfast.backup.restic;
 
 import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
+import dev.holdfast.core.guest.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,11 +23,16 @@ final class Run {
      *
      * @param verdict other than WORKING if it was ended for that reason
      * @param remarks from stderr
+     * @param cut why the source gave no whole stream; null if it is not to blame
      */
-    record Ending(int code, Watch.Verdict verdict, List<String> remarks) {
+    record Ending(int code, Watch.Verdict verdict, List<Remarks.Line> remarks, String cut) {
 
         boolean isGood() {
             return code == 0 && verdict == Watch.Verdict.WORKING;
+        }
+
+        List<String> shown() {
+            return remarks.stream().map(Remarks.Line::shown).toList();
         }
     }
 
@@ -42,6 +48,7 @@ final class Run {
     private final long startNanos = System.nanoTime();
     private final AtomicLong printed = new AtomicLong();
     private volatile boolean waitsForReader;
+    private volatile String cut;
     private volatile Exception readerFailure;
 
     Run(Process process, Call call, Target target) {
@@ -59,6 +66,9 @@ final class Run {
         Thread in = thread("in", this::feed);
         try {
             Watch.Verdict verdict = watch();
+            if (verdict == Watch.Verdict.SILENT && call.feed() != null && call.feed().waitsForSource()) {
+                cut = "it gave nothing for " + DurationText.of(options.silence());
+            }
             if (verdict != Watch.Verdict.WORKING) {
                 // Process.destroy would close stdin, and restic would take a cut stream for a whole one.
                 process.toHandle().destroy();
@@ -73,12 +83,15 @@ final class Run {
                 case IOException failed -> throw failed;
                 case RuntimeException failed -> throw failed;
                 case null, default -> {
-                    return new Ending(process.isAlive() ? -1 : process.exitValue(), verdict, remarks.lines());
+                    return new Ending(process.isAlive() ? -1 : process.exitValue(), verdict, remarks.lines(), cut);
                 }
             }
         } finally {
             kill();
             in.interrupt();
+            // The caller's writer and reader get a moment to end, so that the caller finds them idle.
+            awaitBriefly(in);
+            awaitBriefly(out);
         }
     }
 
@@ -90,7 +103,8 @@ final class Run {
             call.written().accept(written);
             // A slow reader, such as a pager, is no fault of the target.
             readerWaits += waitsForReader ? 1 : 0;
-            Watch.Verdict verdict = watch.at(age(), counters.getOrDefault("rchar", 0L) + written, call.count().getAsLong() + readerWaits);
+            long count = call.count().getAsLong() + readerWaits + (counters.isEmpty() ? busySeconds() : 0);
+            Watch.Verdict verdict = watch.at(age(), counters.getOrDefault("rchar", 0L) + written, count);
             if (verdict != Watch.Verdict.WORKING) {
                 return verdict;
             }
@@ -109,10 +123,18 @@ final class Run {
         }
     }
 
+    /** Stands in where the kernel hides the counters, as for a restic with file capabilities. */
+    private long busySeconds() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO).toSeconds();
+    }
+
     private void feed() {
         if (call.feed() != null) {
             call.feed().writeTo(process.getOutputStream());
-            call.feed().problem().ifPresent(_ -> process.toHandle().destroyForcibly());
+            if (call.feed().problem().isPresent() && process.isAlive()) {
+                cut = call.feed().problem().orElseThrow();
+                process.toHandle().destroyForcibly();
+            }
         }
     }
 
@@ -147,6 +169,14 @@ final class Run {
         if (process.isAlive()) {
             process.toHandle().destroyForcibly();
             process.onExit().completeOnTimeout(process, AFTER_KILL.toMillis(), TimeUnit.MILLISECONDS).join();
+        }
+    }
+
+    private static void awaitBriefly(Thread thread) {
+        try {
+            thread.join(AFTER_KILL);
+        } catch (InterruptedException again) {
+            Thread.currentThread().interrupt();
         }
     }
 

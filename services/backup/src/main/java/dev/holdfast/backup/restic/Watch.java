@@ -2,7 +2,6 @@ package dev.holdfast.backup.restic;
 
 import dev.holdfast.backup.remote.RunOptions;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -23,14 +22,19 @@ final class Watch {
         RETRYING
     }
 
+    private record Failures(Duration first, Duration last) {}
+
     /** More than a waiting restic moves to refresh its lock and to keep its connections open. */
     static final long LEAST_BYTES = 64 * 1024;
 
-    private static final Pattern RETRY = Pattern.compile("(\\w+\\(.*?\\)) returned error, retrying");
+    private static final Pattern RETRY = Pattern.compile("(\\w+\\(.*?\\)) (returned error, retrying|operation successful)");
+    /** restic waits at most 90 s between two tries. A later failure is that of a new request. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
+
     private static final int MOST_REQUESTS = 1000;
 
     private final RunOptions options;
-    private final Map<String, Duration> failingSince = new HashMap<>();
+    private final Map<String, Failures> failing = new HashMap<>();
     private Duration progressAt = Duration.ZERO;
     private long bytesAtProgress;
     private long countAtProgress;
@@ -43,13 +47,15 @@ final class Watch {
     /** Takes a line of stderr. */
     synchronized void heard(String line, Duration now) {
         Matcher retry = RETRY.matcher(line);
-        // Requests for a file are told apart by its name. Lists have none, so two failures need not be of one request.
-        if (retry.find() && !retry.group(1).startsWith("List")) {
-            if (failingSince.size() >= MOST_REQUESTS) {
-                failingSince.values().remove(Collections.max(failingSince.values()));
-            }
-            Duration since = failingSince.computeIfAbsent(retry.group(1), _ -> now);
-            retriedTooLong |= now.minus(since).compareTo(options.retries()) >= 0;
+        if (!retry.find()) {
+            return;
+        }
+        failing.values().removeIf(failures -> now.minus(failures.last()).compareTo(LONGEST_PAUSE) > 0);
+        Failures before = failing.remove(retry.group(1));
+        if (retry.group(2).startsWith("returned") && failing.size() < MOST_REQUESTS) {
+            Duration first = before == null ? now : before.first();
+            failing.put(retry.group(1), new Failures(first, now));
+            retriedTooLong |= now.minus(first).compareTo(options.retries()) >= 0;
         }
     }
 
