@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +70,9 @@ public final class BackupOrders {
      */
     public static BackupOrders start(
             NodeConfig config, NodeFolder folder, AgentFacts facts, VolumeDriver volumes, DecisionWatch log, Optional<Agent> agent) {
-        NodeWork work = new NodeWork(config, folder, facts, volumes, log, agent);
+        Function<Duration, LeaseMargin> margins =
+                lease -> agent.isPresent() ? agent.get()::leaseMargin : new ScrapedMargin(config.address(), lease);
+        NodeWork work = new NodeWork(config, folder, facts, volumes, log, margins, () -> agent.filter(Agent::isStopping).isPresent());
         Thread.ofPlatform().daemon().name("backup-sweep").start(work::sweep);
         BackupOrders orders = new BackupOrders(config.node(), () -> log.guests().values(), work);
         orders.thread.start();

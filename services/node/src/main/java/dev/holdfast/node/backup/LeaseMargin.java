@@ -1,80 +1,14 @@
 package dev.holdfast.node.backup;
 
-import dev.holdfast.cluster.config.Ports;
-import dev.holdfast.node.agent.Agent;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/**
- * What is left of this node's lease. If heartbeat runs in another process, its metrics are read once a second, and the margin runs down
- * while they do not answer.
- */
-final class LeaseMargin implements Supplier<Duration>, AutoCloseable {
+/** What is left of this node's lease, for as long as a proof runs. */
+@FunctionalInterface
+interface LeaseMargin extends AutoCloseable {
 
-    private static final Duration ASK_EVERY = Duration.ofSeconds(1);
-    private static final int ANSWER_WITHIN_MILLIS = 2_000;
-    private static final Pattern METRIC = Pattern.compile("(?m)^holdfast_lease_margin_seconds\\{.*} ([0-9.E-]+)$");
-
-    private final Optional<Agent> agent;
-    private final Thread asking;
-    private volatile long endsAtNanos;
-
-    /** Until the first answer the whole lease is assumed. */
-    LeaseMargin(Optional<Agent> agent, String address, Duration lease) {
-        this.agent = agent;
-        this.endsAtNanos = System.nanoTime() + lease.toNanos();
-        this.asking = Thread.ofPlatform().daemon().name("lease-margin").unstarted(() -> ask(address));
-        if (agent.isEmpty()) {
-            asking.start();
-        }
-    }
+    /** Answers at once. */
+    Duration left();
 
     @Override
-    public Duration get() {
-        return agent.map(Agent::leaseMargin).orElseGet(() -> Duration.ofNanos(endsAtNanos - System.nanoTime()));
-    }
-
-    private void ask(String address) {
-        while (!asking.isInterrupted()) {
-            long askedAt = System.nanoTime();
-            metrics(address).flatMap(LeaseMargin::in).ifPresent(margin -> endsAtNanos = askedAt + margin.toNanos());
-            LockSupport.parkNanos(ASK_EVERY.toNanos());
-        }
-    }
-
-    private static Optional<String> metrics(String address) {
-        try {
-            URI metrics = URI.create("http://" + address + ":" + Ports.HTTP + "/metrics");
-            URLConnection connection = metrics.toURL().openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout(ANSWER_WITHIN_MILLIS);
-            connection.setReadTimeout(ANSWER_WITHIN_MILLIS);
-            connection.setRequestProperty("Accept", "text/plain");
-            try (InputStream body = connection.getInputStream()) {
-                return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IOException silent) {
-            return Optional.empty();
-        }
-    }
-
-    /** The margin in a node's metrics. */
-    static Optional<Duration> in(String metrics) {
-        Matcher line = METRIC.matcher(metrics);
-        return line.find() ? Optional.of(Duration.ofMillis(Math.round(Double.parseDouble(line.group(1)) * 1000))) : Optional.empty();
-    }
-
-    @Override
-    public void close() {
-        asking.interrupt();
-    }
+    default void close() {}
 }

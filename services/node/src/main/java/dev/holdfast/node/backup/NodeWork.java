@@ -11,7 +11,6 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.replication.volume.Failure;
@@ -29,7 +28,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,17 +45,22 @@ final class NodeWork implements Work {
     private final AgentFacts facts;
     private final VolumeDriver volumes;
     private final DecisionWatch log;
-    private final Optional<Agent> agent;
+    private final Function<Duration, LeaseMargin> margins;
+    private final BooleanSupplier stopping;
     /** A sweep deletes whatever it finds, so it never runs beside a proof. */
     private final Lock proofs = new ReentrantLock();
 
-    NodeWork(NodeConfig config, NodeFolder folder, AgentFacts facts, VolumeDriver volumes, DecisionWatch log, Optional<Agent> agent) {
+    /** A margin is made for each proof, from the length of the lease. */
+    NodeWork(
+            NodeConfig config, NodeFolder folder, AgentFacts facts, VolumeDriver volumes, DecisionWatch log,
+            Function<Duration, LeaseMargin> margins, BooleanSupplier stopping) {
         this.config = config;
         this.folder = folder;
         this.facts = facts;
         this.volumes = volumes;
         this.log = log;
-        this.agent = agent;
+        this.margins = margins;
+        this.stopping = stopping;
     }
 
     @Override
@@ -147,12 +153,12 @@ final class NodeWork implements Work {
 
     private BackupReport prove(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
         proofs.lockInterruptibly();
-        try (LeaseMargin margin = new LeaseMargin(agent, config.address(), lease())) {
+        try (LeaseMargin margin = margins.apply(lease())) {
             YieldRule rule = new YieldRule(config.node(), log.guests().values());
             return WorkerProcess.run(
                             job(assignment, null, proving()),
                             progress,
-                            () -> rule.reason(log.guests().values(), isStopping(), margin.get(), lease()))
+                            () -> rule.reason(log.guests().values(), isStopping(), margin.left(), lease()))
                     .report(assignment);
         } finally {
             // A worker that was killed has not cleaned up.
@@ -173,7 +179,7 @@ final class NodeWork implements Work {
 
     private boolean isStopping() {
         NodeState own = log.nodes().get(config.node());
-        return own != null && own.shutdown() != null || agent.filter(Agent::isStopping).isPresent();
+        return own != null && own.shutdown() != null || stopping.getAsBoolean();
     }
 
     private WorkerJob job(Assignment assignment, WorkerJob.Make make, WorkerJob.Prove prove) {

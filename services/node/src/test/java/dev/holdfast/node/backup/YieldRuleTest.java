@@ -43,9 +43,9 @@ class YieldRuleTest {
 
     @Test
     void theMarginOfAnotherProcessIsReadFromItsMetrics() {
-        assertThat(LeaseMargin.in("# TYPE holdfast_lease_margin_seconds gauge\nholdfast_lease_margin_seconds{node=\"b\"} 9.25\nx 1\n"))
+        assertThat(ScrapedMargin.in("# TYPE holdfast_lease_margin_seconds gauge\nholdfast_lease_margin_seconds{node=\"b\"} 9.25\nx 1\n"))
                 .contains(Duration.ofMillis(9_250));
-        assertThat(LeaseMargin.in("holdfast_guard_margin_seconds{node=\"b\"} 4.0\n")).isEmpty();
+        assertThat(ScrapedMargin.in("holdfast_guard_margin_seconds{node=\"b\"} 4.0\n")).isEmpty();
     }
 
     private Optional<String> reasonIn(GuestPhase phase) {
