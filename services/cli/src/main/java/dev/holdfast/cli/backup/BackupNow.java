@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         name = "now",
         description = {
             "Back up a guest now and wait for the result.",
-            "A node that does not run the guest backs up its newest replica. For the very latest data, run 'replicate now' first.",
+            "The guest is replicated first, so the backup holds its data as of the request. A node that does not run it does the work.",
             "Exits with 0 if the backup was made.",
         },
         footerHeading = "%nExamples:%n",
