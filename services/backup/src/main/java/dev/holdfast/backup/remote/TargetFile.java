@@ -107,8 +107,9 @@ public final class TargetFile {
                 + (target.certificate() == null ? "" : TargetYaml.line("certificate", target.certificate()));
     }
 
+    /** Not in the node's folder of keys, which is replaced as a whole when a cluster gets access control. */
     private static Path folder(NodeFolder node) {
-        return node.secrets().folder().resolve("backup");
+        return node.root().resolve("backup").resolve("targets");
     }
 
     private static String name(Path file, TargetYaml yaml, String given) throws BackupException {

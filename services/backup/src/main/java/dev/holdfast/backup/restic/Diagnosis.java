@@ -32,12 +32,12 @@ final class Diagnosis {
         return !ending.isGood() && (ending.code() == 11 || says("repository is already locked"));
     }
 
-    /** Empty if the run succeeded. restic ends with 0 also when it has left out a missing path, or a snapshot that it could not fetch. */
+    /** Empty if the run succeeded. restic may end with 0 although a path is missing, or it could not fetch or remove a snapshot. */
     Optional<BackupException> trouble() {
         if (ending.cut() != null) {
             return Optional.of(unreadSource(trouble.target().scrubbed(ending.cut())));
         }
-        if (!ending.isGood()) {
+        if (!ending.isGood() || command.equals("forget") && says("^unable to remove")) {
             return Optional.of(failure());
         }
         return ofSource()

@@ -76,7 +76,7 @@ class TargetFileTest {
 
         assertThat(TargetFile.namesOn(node)).containsExactly("vault");
         assertThat(TargetFile.ofNode(node, "vault")).isEqualTo(target);
-        assertThat(Files.getPosixFilePermissions(temp.resolve("a/security/backup/vault.yaml")))
+        assertThat(Files.getPosixFilePermissions(temp.resolve("a/backup/targets/vault.yaml")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 

@@ -90,7 +90,7 @@ final class BackupTargetSet extends Verb {
         }
         if (!force && before.stream().anyMatch(old -> !old.password().equals(target.password()))) {
             throw Failure.failed("target " + target + " is installed with another password, which older backups may need."
-                    + " Keep a copy of security/backup/" + target + ".yaml from a node's folder, then repeat the command with --force");
+                    + " Keep a copy of backup/targets/" + target + ".yaml from a node's folder, then repeat the command with --force");
         }
         if (isEmpty) {
             screen().progress("The target is empty. Preparing it ...");

@@ -65,7 +65,7 @@ class BackupTargetCommandTest {
 
         assertThat(run(0, "check", "cellar", "-o", "json")).contains("\"refusesDeletion\":true", "\"freeBytes\":null", "\"ok\":true");
         assertThat(run(2, "check", "vault")).contains("Its targets: cellar");
-        Files.delete(data.resolve("b/security/backup/cellar.yaml"));
+        Files.delete(data.resolve("b/backup/targets/cellar.yaml"));
         assertThat(run(1, "check")).contains("missing or different on b");
 
         Files.writeString(Path.of(file), TargetFile.text(vault.fullRights()));
@@ -88,9 +88,9 @@ class BackupTargetCommandTest {
         TestTarget vault = TestTarget.create();
         Files.writeString(Path.of(file), TargetFile.text(vault.target()).replace(TestTarget.PASSWORD, "test-only-other"));
         assertThat(run(1, "set", file)).contains("this password does not open");
-        assertThat(data.resolve("a/security")).doesNotExist();
+        assertThat(data.resolve("a/backup")).doesNotExist();
 
-        Files.copy(Path.of(file), Files.createDirectories(data.resolve("a/security/backup")).resolve("vault.yaml"));
+        Files.copy(Path.of(file), Files.createDirectories(data.resolve("a/backup/targets")).resolve("vault.yaml"));
         vault.writeFile(Path.of(file));
         assertThat(run(1, "set", file)).contains("installed with another password");
         run(0, "set", file, "--force");

@@ -108,15 +108,15 @@ class SupportCommandTest {
 
     @Test
     void theFilesOfBackupTargetsStayOutAndTheirSecretsAreMaskedInLogs() throws IOException {
-        write("a/security/backup/vault.yaml", "address: rest:https://node:LEAK%2Flogin@vault.invalid/\npassword: LEAK-key\n");
-        write("b/security/backup/broken.yaml", "password: 'LEAK-broken'\n[");
+        write("a/backup/targets/vault.yaml", "address: rest:https://node:LEAK%2Flogin@vault.invalid/\npassword: LEAK-key\n");
+        write("b/backup/targets/broken.yaml", "password: 'LEAK-broken'\n[");
         write("a/logs/node.log", "tried LEAK/login, LEAK%2Flogin, LEAK-key and LEAK-broken\n");
 
         support();
 
         Map<String, String> files = Zips.read(zip);
         assertThat(files).containsEntry("a/logs/node.log", "tried (masked), (masked), (masked) and (masked)\n");
-        assertThat(files.toString()).doesNotContain("LEAK", "security/backup/vault.yaml=");
+        assertThat(files.toString()).doesNotContain("LEAK", "backup/targets/vault.yaml=");
     }
 
     @Test
