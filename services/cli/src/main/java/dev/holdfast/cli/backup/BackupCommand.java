@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
             // .
             // restore, ls, get
             // .
-            // thin, space
+            BackupThin.class,
+            BackupSpace.class,
         })
 public final class BackupCommand extends Group implements TopCommand {}

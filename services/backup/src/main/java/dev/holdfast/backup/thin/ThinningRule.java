@@ -1,0 +1,109 @@
+package dev.holdfast.backup.thin;
+
+import dev.holdfast.core.backup.Proof.Verdict;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.TemporalAdjuster;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Which snapshots of one guest stay.
+ *
+ * <p>Whoever has a node's files can add snapshots with any time and any tags. So the rule uses only the time of arrival and the log,
+ * and prefers the first backup of a period: one that is added later does not push it out.
+ */
+public final class ThinningRule {
+
+    /** Everything of this time stays, such as a backup that was made before a risky change. */
+    public static final Duration RECENT = Duration.ofHours(24);
+
+    private final Known known;
+    private final Instant now;
+    private final List<Arrival> backups;
+    private final Map<String, Fate> fates = new LinkedHashMap<>();
+
+    private ThinningRule(List<Arrival> arrivals, Known known, Instant now) {
+        this.known = known;
+        this.now = now;
+        List<Arrival> sorted = arrivals.stream()
+                .sorted(Comparator.comparing(Arrival::at).thenComparing(Arrival::id))
+                .toList();
+        sorted.forEach(each -> fates.put(each.id(), verdict(each) == null ? Fate.UNKNOWN : Fate.REMOVE));
+        backups = sorted.stream().filter(each -> verdict(each) != null).toList();
+    }
+
+    /** The fate of each snapshot by its id, oldest first. Days, weeks from Monday and months are those of UTC. */
+    public static Map<String, Fate> fates(List<Arrival> arrivals, Known known, Instant now) {
+        return new ThinningRule(arrivals, known, now).decide();
+    }
+
+    /** A time that lies ahead is recent, too. */
+    static boolean isRecent(Arrival arrival, Instant now) {
+        return !arrival.at().isBefore(now.minus(RECENT));
+    }
+
+    private Map<String, Fate> decide() {
+        newest(backups, this::isProven).ifPresent(it -> keep(it, Fate.NEWEST_PROVEN));
+        newest(backups, any -> true).ifPresent(it -> keep(it, Fate.NEWEST));
+        newest(backups, this::hasNotFailed).ifPresent(it -> keep(it, Fate.NEWEST));
+        backups.stream().filter(it -> isRecent(it, now)).forEach(it -> keep(it, Fate.RECENT));
+        keepOneOfEach(TemporalAdjusters.lastDayOfMonth(), known.keep().monthly(), Fate.MONTHLY);
+        keepOneOfEach(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), Fate.WEEKLY);
+        keepOneOfEach(day -> day, known.keep().daily(), Fate.DAILY);
+        return fates;
+    }
+
+    /** A period counts as a whole until its end is that long ago, so that its choice does not change while it expires. */
+    private void keepOneOfEach(TemporalAdjuster lastDay, Duration within, Fate why) {
+        if (within.isZero()) {
+            return;
+        }
+        Map<Instant, List<Arrival>> byEnd = backups.stream()
+                .collect(Collectors.groupingBy(it -> LocalDate.ofInstant(it.at(), ZoneOffset.UTC)
+                        .with(lastDay)
+                        .plusDays(1)
+                        .atStartOfDay(ZoneOffset.UTC)
+                        .toInstant()));
+        byEnd.forEach((end, period) -> {
+            if (end.isAfter(now.minus(within))) {
+                keep(best(period), why);
+            }
+        });
+    }
+
+    private Arrival best(List<Arrival> period) {
+        return newest(period, this::isProven)
+                .or(() -> period.stream().filter(this::hasNotFailed).findFirst())
+                .orElse(period.getFirst());
+    }
+
+    private static Optional<Arrival> newest(List<Arrival> oldestFirst, Predicate<Arrival> wanted) {
+        return oldestFirst.reversed().stream().filter(wanted).findFirst();
+    }
+
+    private void keep(Arrival backup, Fate why) {
+        fates.replace(backup.id(), Fate.REMOVE, why);
+    }
+
+    private boolean isProven(Arrival backup) {
+        return verdict(backup) == Verdict.PROVEN;
+    }
+
+    private boolean hasNotFailed(Arrival backup) {
+        return verdict(backup) != Verdict.FAILED;
+    }
+
+    private Verdict verdict(Arrival snapshot) {
+        return known.backups().get(snapshot.id());
+    }
+}

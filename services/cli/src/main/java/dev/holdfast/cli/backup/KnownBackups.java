@@ -1,0 +1,56 @@
+package dev.holdfast.cli.backup;
+
+import dev.holdfast.backup.thin.Known;
+import dev.holdfast.core.backup.Proof;
+import dev.holdfast.core.backup.Proof.Verdict;
+import dev.holdfast.core.guest.BackupKeep;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.backup.BackupLedger;
+import dev.holdfast.view.backup.BackupListFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** What the log knows, by guest and as thinning needs it. A guest whose {@code keep} is not known is left out. */
+final class KnownBackups {
+
+    private KnownBackups() {}
+
+    static Map<String, Known> of(BackupLedger ledger) {
+        Map<String, Known> known = new HashMap<>();
+        for (String guest : ledger.guests()) {
+            Map<String, Verdict> backups = new HashMap<>();
+            for (BackupLedger.Entry entry : ledger.backups(guest)) {
+                backups.put(entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
+            }
+            ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups)));
+        }
+        return known;
+    }
+
+    /** From the output of {@code backup list -o json}. */
+    static Map<String, Known> in(Path file) {
+        Map<String, Map<String, Verdict>> backups = new HashMap<>();
+        Map<String, BackupKeep> keeps = new HashMap<>();
+        try (InputStream in = Files.newInputStream(file)) {
+            BackupListFile.read(in, file.toString(), line -> {
+                backups.computeIfAbsent(line.guest(), _ -> new HashMap<>())
+                        .put(line.id(), Objects.requireNonNullElse(line.verdict(), Verdict.NOT_PROVEN));
+                if (line.keep() != null) {
+                    keeps.put(line.guest(), line.keep());
+                }
+            });
+        } catch (IOException unreadable) {
+            throw Failure.badInput("--known " + file + (unreadable instanceof NoSuchFileException ? ": no such file" : ": cannot read it")
+                    + ". Write it on a node with './holdfast backup list --all -o json'");
+        }
+        Map<String, Known> known = new HashMap<>();
+        keeps.forEach((guest, keep) -> known.put(guest, new Known(keep, backups.get(guest))));
+        return known;
+    }
+}
