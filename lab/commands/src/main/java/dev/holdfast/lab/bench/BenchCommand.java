@@ -1,6 +1,7 @@
 package dev.holdfast.lab.bench;
 
 import dev.holdfast.cli.verb.TopCommand;
+import dev.holdfast.lab.bench.backup.BackupBenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         description = "Run the benchmarks of docs/benchmarks.md.",
         subcommands = {FailoverCommand.class, ReplicationCommand.class, ReplaySpeedCommand.class,
-            SoakCommand.class},
+            SoakCommand.class, BackupBenchCommand.class},
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 3 --profile fast   measure failover time",
