@@ -9645,8 +9645,7 @@ components:
                                     type:
                                       - 'null'
                                       - long
-                                    doc: 'When the first of those ended, in nanoseconds of the AlertClock. Null: there are
-                                      none.'
+                                    doc: 'Since when a proof is due, in nanoseconds of the AlertClock. Null: none is.'
                                     default: null
                                   - name: bad
                                     type:

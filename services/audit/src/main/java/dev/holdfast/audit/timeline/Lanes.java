@@ -1,6 +1,7 @@
 package dev.holdfast.audit.timeline;
 
 import dev.holdfast.audit.fold.Past;
+import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
@@ -72,7 +73,8 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
     /** Whether a decision is more than routine. */
     public static boolean isNews(Event event) {
         return !(event instanceof ClusterEvent.RecordRefused) && !(event instanceof NodeEvent.BeatRefused)
-                && !(event instanceof GuestEvent.ReplicateNow);
+                && !(event instanceof GuestEvent.ReplicateNow)
+                && !(event instanceof BackupEvent.MakeBackup) && !(event instanceof BackupEvent.ProveBackup);
     }
 
     /** The lanes between two moments, without those that have nothing there. */

@@ -2,6 +2,7 @@ package dev.holdfast.audit.why;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.core.decide.WhyNot;
+import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
@@ -226,7 +227,7 @@ public final class Why {
     private static boolean isCopying(Event event) {
         return event instanceof GuestEvent.ReplicateNow || event instanceof GuestEvent.SetAside
                 || event instanceof GuestEvent.DropAside || event instanceof GuestEvent.AsideDropped
-                || event instanceof GuestEvent.HoldReplication;
+                || event instanceof GuestEvent.HoldReplication || event instanceof BackupEvent;
     }
 
     private static boolean decides(Event event) {
@@ -288,6 +289,8 @@ public final class Why {
                 }
             }
             guests.forEach(guest -> chain.addAll(untilWell(decision, guest)));
+        } else if (decision.event() instanceof BackupEvent) {
+            chain.addAll(BackupChain.around(decision, all));
         } else if (decision.event() instanceof GuestEvent guest) {
             chain.add(decision);
             chain.addAll(untilWell(decision, guest.guest()));

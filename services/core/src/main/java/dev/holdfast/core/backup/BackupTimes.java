@@ -1,5 +1,6 @@
 package dev.holdfast.core.backup;
 
+import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Map;
  * @param proved when the last regular proof that passed or failed was ordered; null for none
  * @param verdicts how many regular proofs have passed or failed
  * @param proofRetry proofs since then that could not be tried to their end; null for none
- * @param unprovenSince when the first of those ended; null for none
+ * @param unprovenSince since when a proof is due; null if none is
  * @param bad ids of the recent backups whose own proof failed
  * @param suspect id of the backup that was the newest when a proof failed; null if none has failed since one passed
  * @param request what the open request waits for; null for none
@@ -37,5 +38,15 @@ public record BackupTimes(
     /** Of a guest whose backups to a target begin now. */
     public static BackupTimes beginning(Duration now) {
         return new BackupTimes(now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null);
+    }
+
+    /** Whether no backup was made for twice the interval. */
+    public boolean isLate(BackupPolicy policy, Duration now) {
+        return now.minus(made == null ? since : made).compareTo(policy.every().multipliedBy(2)) >= 0;
+    }
+
+    /** Whether the rules rest after an internal error. */
+    public boolean rests(Duration now) {
+        return restUntil != null && now.compareTo(restUntil) < 0;
     }
 }

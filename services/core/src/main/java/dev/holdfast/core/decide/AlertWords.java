@@ -6,6 +6,7 @@ import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.decide.Symptoms.Symptom;
+import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -107,6 +108,20 @@ final class AlertWords {
 
     static String lateCopy(GuestState guest, String node) {
         return "Guest " + guest.name() + " has no new copy on " + node;
+    }
+
+    static String backups(GuestState guest, BackupFindings.Problem problem) {
+        String name = guest.name();
+        String target = guest.spec().backup().to();
+        return switch (problem) {
+            case PROOF_FAILED -> "A backup of guest " + name + " failed its test restore";
+            case LATE -> "The backup of guest " + name + " is late";
+            case TARGET_UNREACHABLE -> "Guest " + name + " is not backed up: target " + target + " does not answer";
+            case TARGET_FULL -> "Guest " + name + " is not backed up: target " + target + " is full";
+            case BACKUP_FAILED -> "The backup of guest " + name + " to target " + target + " fails";
+            case DELETION_ALLOWED -> WARNING + "target " + target + " lets nodes delete the backups of guest " + name;
+            case LONG_NOT_PROVEN -> WARNING + "no backup of guest " + name + " could be proven for a day";
+        };
     }
 
     /** The whole trouble in one sentence. */

@@ -31,7 +31,8 @@ final class Commands {
         switch (command.request()) {
             case OperatorCommand.AttentionRequest request ->
                 answer(turn, command, AttentionCommands.answer(turn, command, request));
-            case OperatorCommand.BackupCommand request -> answer(turn, command, Answer.no("this build orders no backups"));
+            case OperatorCommand.BackupCommand request ->
+                onGuest(turn, command, request.guest(), (t, guest) -> BackupRequests.answer(t, guest, command));
             case OperatorCommand.DeclareGuest declare -> { }
             case OperatorCommand.ConfirmOff confirmed -> { }
             case OperatorCommand.DrainNode drain -> onNode(turn, command, drain.node(), NodeCommands::drain);

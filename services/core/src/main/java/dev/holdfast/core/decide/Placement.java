@@ -11,11 +11,12 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.GuestState;
+import java.time.Duration;
 
 /**
  * Last stage: what is asked, what was done, and then for every guest the next step towards what its owner wants.
  * The next step depends on the state alone, not on the input, so nothing is ever waited for that could be missed.
- * Alerts come after all else.
+ * Alerts and backups come after all else.
  */
 final class Placement implements Stage {
 
@@ -36,10 +37,13 @@ final class Placement implements Stage {
             case ReplicaReport report -> ReplicaReports.take(turn, report);
             default -> { }
         }
+        BackupRules.afterInput(turn);
         for (String guest : turn.state().guests().keySet()) {
             settle(turn, guest);
         }
+        Duration before = turn.state().clock().now();
         Alerting.run(turn);
+        BackupRules.run(turn, before);
     }
 
     /** Topics are read side by side: what was written after the first settings may be read before them. */
@@ -77,6 +81,7 @@ final class Placement implements Stage {
         String refusal = refusalOf(turn, change);
         if (refusal == null) {
             GuestState known = turn.state().guests().get(name);
+            BackupRules.beforeDeclaring(turn, known, change.spec());
             turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(name, change.spec()));
             if (known == null) {
                 takeOverData(turn, change);

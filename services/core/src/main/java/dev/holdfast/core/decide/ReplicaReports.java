@@ -44,7 +44,7 @@ final class ReplicaReports {
     private static void onSetAside(Turn turn, GuestState guest, ReplicaReport.SetAsideDone done) {
         String answered = done.incarnation() + "/" + done.epoch();
         boolean found = FoundBranch.isOne(done.aside())
-                && !guest.liveCopies().contains(done.node())
+                && (FoundBranch.isOfRestore(done.aside()) || !guest.liveCopies().contains(done.node()))
                 && !isKnown(guest, done.node(), done.aside());
         if (found || answered.equals(guest.asideAsked().get(done.node()))) {
             turn.decide(Rule.R11_PROMOTION, new GuestEvent.VolumeSetAside(

@@ -17,9 +17,13 @@ final class StoredText {
 
     /** Cut between characters: half a surrogate pair would not come back from the journal as it was. */
     static String of(String text) {
+        return of(text, LONGEST);
+    }
+
+    static String of(String text, int longest) {
         String line = PlainText.line(text).strip();
-        return line.codePointCount(0, line.length()) <= LONGEST
+        return line.codePointCount(0, line.length()) <= longest
                 ? line
-                : line.substring(0, line.offsetByCodePoints(0, LONGEST)) + "...";
+                : line.substring(0, line.offsetByCodePoints(0, longest)) + "...";
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.alert.TroubleId.Kind;
+import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.GuestFindings;
@@ -38,6 +39,8 @@ final class Symptoms {
     private static final Duration USUAL = Duration.ofSeconds(60);
     /** A restart of the machine is over by then. */
     private static final Duration LONG = Duration.ofMinutes(5);
+    /** A backup that failed has been tried on other nodes by then. */
+    private static final Duration RETRIED = Duration.ofMinutes(15);
     /** For so long the late copies of a node that is back are part of its trouble. */
     private static final Duration CATCH_UP = Duration.ofMinutes(5);
 
@@ -111,7 +114,7 @@ final class Symptoms {
     }
 
     private static boolean isOfGuest(Finding finding) {
-        return finding.area() == Finding.Area.GUEST || finding.area() == Finding.Area.COPIES;
+        return finding.area() == Finding.Area.GUEST || finding.area() == Finding.Area.COPIES || finding.area() == Finding.Area.BACKUP;
     }
 
     private void ofNodeOrCluster(Finding finding) {
@@ -149,10 +152,23 @@ final class Symptoms {
         unwell.add(Subject.guest(guest.name()));
         if (finding.area() == Finding.Area.COPIES) {
             ofCopies(guest);
+        } else if (finding.area() == Finding.Area.BACKUP) {
+            ofBackups(guest);
         } else if (guest.phase() instanceof GuestPhase.Errored) {
             add(own(Kind.GUEST, guest), AlertWords.guest(state, guest), Duration.ZERO);
         } else if (finding.fails() || !GuestFindings.answers(guest)) {
             add(causeOfOutage(guest).orElseGet(() -> own(Kind.GUEST, guest)), AlertWords.guest(state, guest), USUAL);
+        }
+    }
+
+    private void ofBackups(GuestState guest) {
+        for (BackupFindings.Problem problem : BackupFindings.problems(state, guest)) {
+            Duration grace = switch (problem) {
+                case PROOF_FAILED -> Duration.ZERO;
+                case LATE, DELETION_ALLOWED, LONG_NOT_PROVEN -> USUAL;
+                case TARGET_UNREACHABLE, TARGET_FULL, BACKUP_FAILED -> RETRIED;
+            };
+            add(own(Kind.BACKUP, guest), AlertWords.backups(guest, problem), grace);
         }
     }
 

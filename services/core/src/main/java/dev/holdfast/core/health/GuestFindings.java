@@ -49,6 +49,7 @@ public final class GuestFindings {
         service(guest, findings);
         links(guest, findings);
         copies(guest, findings);
+        findings.addAll(BackupFindings.of(facts.state(), guest));
         return findings;
     }
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Log time for alerts and claims, which must go on for months while voters restart. It moves in steps, by what the
+ * Log time for alerts, claims and backups, which must go on for months while voters restart. It moves in steps, by what the
  * K-th fastest voter's clock has moved since the last step. Nothing is ever fenced or started by it.
  *
  * @param now log time that was counted

@@ -23,8 +23,7 @@ final class AttentionFold {
     static ClusterState apply(ClusterState state, AttentionEvent event) {
         ClusterState next = state.withAttention(
                 after(state.attention(), event, state.clock().now()));
-        // A clock that has stood would count the whole pause at its next step.
-        return next.attention().isIdle() ? next.withClock(AlertClock.ZERO) : next;
+        return next.withoutIdleClock();
     }
 
     private static Attention after(Attention before, AttentionEvent event, Duration now) {

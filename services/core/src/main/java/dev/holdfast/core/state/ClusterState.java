@@ -17,7 +17,7 @@ import java.util.Map;
  * @param decisions sequence number of the newest decision
  * @param answered ids of the newest commands answered, oldest first, at most {@link #ANSWERED_KEPT}
  * @param attention alerts and claims
- * @param clock log time for alerts and claims
+ * @param clock log time for alerts, claims and backups
  */
 public record ClusterState(
         ClusterSettings settings,
@@ -76,6 +76,21 @@ public record ClusterState(
             live += node(voter).isLive() ? 1 : 0;
         }
         return live;
+    }
+
+    /** Whether any guest is backed up. */
+    public boolean hasBackups() {
+        for (GuestState guest : guests.values()) {
+            if (guest.backups() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The clock begins anew when nothing needs it: one that has stood would count the whole pause at its next step. */
+    ClusterState withoutIdleClock() {
+        return attention.isIdle() && !hasBackups() ? withClock(AlertClock.ZERO) : this;
     }
 
     /** Newest offset of the heartbeat log consumed; -1 for none. */

@@ -5,6 +5,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
 import java.util.ArrayList;
 
@@ -15,10 +16,10 @@ final class GuestFold {
 
     static ClusterState apply(ClusterState state, GuestEvent event) {
         if (event instanceof GuestEvent.GuestDeclared declared) {
-            return declare(state, declared);
+            return afterBackups(state, declare(state, declared));
         }
         if (event instanceof GuestEvent.GuestRemoved removed) {
-            return state.withoutGuest(removed.guest());
+            return afterBackups(state, state.withoutGuest(removed.guest()));
         }
         GuestState guest = state.guests().get(event.guest());
         if (guest == null && event instanceof GuestEvent.RunnerFound found) {
@@ -32,12 +33,14 @@ final class GuestFold {
         return next.withGuest(edit.done());
     }
 
+    private static ClusterState afterBackups(ClusterState before, ClusterState after) {
+        return before.hasBackups() ? after.withoutIdleClock() : after;
+    }
+
     private static ClusterState declare(ClusterState state, GuestEvent.GuestDeclared event) {
         GuestState known = state.guests().get(event.guest());
-        if (known == null) {
-            return state.withGuest(GuestState.declared(event.spec()));
-        }
-        GuestEdit edit = known.edit();
+        GuestEdit edit = (known == null ? GuestState.declared(event.spec()) : known).edit();
+        edit.backups = BackupFold.declared(edit.backups, edit.spec.backup(), event.spec().backup(), state.clock().now());
         edit.spec = event.spec();
         if (edit.requested != event.spec().requestedState()) {
             request(edit, event.spec().requestedState());
@@ -89,7 +92,7 @@ final class GuestFold {
             }
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());
-            case BackupEvent e -> { }
+            case BackupEvent e -> edit.backups = BackupFold.apply(edit.backups, e, state.clock().now());
             case GuestEvent.ReplicateNow e -> { }
             case GuestEvent.HoldReplication e -> { }
             case GuestEvent.DropAside e -> edit.replication = edit.replication.withBranches(branch ->
@@ -126,6 +129,7 @@ final class GuestFold {
                 edit.waiting = null;
                 if (edit.lastWriter == null) {
                     edit.lastWriter = new LastWriter(e.node(), e.incarnation(), e.epoch(), null, false);
+                    edit.backups = BackupFold.firstStarted(edit.backups, state.clock().now());
                 }
                 return state.withEpoch(e.epoch());
             }
@@ -193,8 +197,10 @@ final class GuestFold {
                 edit.liveCopies.remove(e.node());
             }
             case GuestEvent.VolumeSetAside e -> {
-                edit.liveCopies.remove(e.node());
-                edit.asideAsked = Sorted.without(edit.asideAsked, e.node());
+                if (!FoundBranch.isOfRestore(e.aside())) {
+                    edit.liveCopies.remove(e.node());
+                    edit.asideAsked = Sorted.without(edit.asideAsked, e.node());
+                }
                 if (!e.aside().isEmpty()) {
                     edit.replication = edit.replication.withBranch(new Replication.Branch(
                             e.node(), e.aside(), e.divergentBytes(), e.epoch(), e.from(),

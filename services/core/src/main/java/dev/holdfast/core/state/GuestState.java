@@ -31,7 +31,7 @@ import java.util.Set;
  * @param waiting why it does not run though it should; null if it need not wait
  * @param lossAccepted a person accepted the loss of the next promotion
  * @param replication how its volume is being copied, and what diverged
- * @param backups null until something is decided about its backups
+ * @param backups null unless its specification says {@code backup:}
  */
 public record GuestState(
         String name,

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** Names of branches that a node keeps without an order, because it found that they would be lost. */
 public final class FoundBranch {
 
-    private static final Pattern NAME = Pattern.compile("(?<epoch>\\d{1,18})-newer(-\\d+)?|older-disk(-\\d+)?");
+    private static final Pattern OF_RESTORE = Pattern.compile("before-restore(-\\d+)?");
+    private static final Pattern NAME = Pattern.compile("(?<epoch>\\d{1,18})-newer(-\\d+)?|older-disk(-\\d+)?|" + OF_RESTORE);
 
     private FoundBranch() {}
 
@@ -22,6 +23,11 @@ public final class FoundBranch {
 
     public static boolean isOne(String aside) {
         return NAME.matcher(aside).matches();
+    }
+
+    /** Whether it is a volume that a restore replaced. It lies beside the live volume of its node. */
+    public static boolean isOfRestore(String aside) {
+        return OF_RESTORE.matcher(aside).matches();
     }
 
     /** The epoch whose owner began with less; 0 if it is none of these. */

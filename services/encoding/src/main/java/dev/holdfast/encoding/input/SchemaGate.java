@@ -1,35 +1,41 @@
 package dev.holdfast.encoding.input;
 
+import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
 import dev.holdfast.encoding.ValueCodec;
+import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Refuses a command about alerts or claims that a foreign client wrote before its schema was in force. What follows from it
+ * Refuses a record about alerts, claims or backups that a foreign client wrote before its schema was in force. What follows from it
  * could not be written, and the decision maker would stop. The refusal becomes part of the journal's line.
  */
 public final class SchemaGate {
 
-    private final ValueCodec commands;
+    private final Map<String, ValueCodec> guarded;
 
     public SchemaGate(Codecs codecs) {
-        this.commands = codecs.of(TopicCatalogue.OPERATOR_COMMANDS);
+        this.guarded = Stream.of(TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.REPLICA_REPORTS)
+                .collect(Collectors.toMap(Topic::name, codecs::of));
     }
 
     /** The record as it is to be read and journalled. */
     public Consumed pass(Consumed record) {
-        boolean isEarly = record.at().topic().equals(commands.topic().name())
+        ValueCodec codec = guarded.get(record.at().topic());
+        boolean isEarly = codec != null
                 && record.value() != null
-                && commands.decode(record.value()) instanceof Decoded.Value value
-                && value.body() instanceof OperatorCommand command
-                && command.request() instanceof OperatorCommand.AttentionRequest
-                && !commands.carriesAllOf(command);
+                && codec.decode(record.value()) instanceof Decoded.Value value
+                && needsItsSchema(value.body())
+                && !codec.carriesAllOf(value.body());
         if (!isEarly) {
             return record;
         }
@@ -38,5 +44,14 @@ public final class SchemaGate {
         Map<String, byte[]> headers = new HashMap<>(record.headers());
         headers.put(KeptHeaders.REFUSED_SCHEMA, refusal.getBytes(StandardCharsets.UTF_8));
         return record.with(headers);
+    }
+
+    private static boolean needsItsSchema(Record body) {
+        return switch (body) {
+            case OperatorCommand command ->
+                command.request() instanceof OperatorCommand.AttentionRequest || command.request() instanceof OperatorCommand.BackupCommand;
+            case GuestSpecChange change -> change.spec().backup() != null;
+            default -> body instanceof BackupReport;
+        };
     }
 }

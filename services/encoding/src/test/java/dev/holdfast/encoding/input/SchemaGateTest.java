@@ -2,16 +2,33 @@ package dev.holdfast.encoding.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.event.Position;
+import dev.holdfast.core.guest.BackupKeep;
+import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.RestartPolicy;
+import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.Unreadable;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.schemas.SchemaCatalogue;
+import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -38,14 +55,39 @@ class SchemaGateTest {
         assertThat(new SchemaGate(OLDER).pass(stop)).isSameAs(stop);
     }
 
+    @Test
+    void nothingAboutBackupsPassesBeforeItsSchemaIsInForceAlsoInALaterReplay() {
+        BackupReport.BackupUnderWay report =
+                new BackupReport.BackupUnderWay("db", "b", new Incarnation(1, 1), 7, new BackupProgress("reading", 0, 0));
+        List<Consumed> early = List.of(
+                record(new OperatorCommand.RequestBackup("db")),
+                record(new OperatorCommand.RequestProof("db", null)),
+                record(TopicCatalogue.REPLICA_REPORTS, "db", report),
+                spec(new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, null)));
+
+        assertThat(early).allSatisfy(record -> {
+            assertThat(new InputReader(NEWEST).read(new SchemaGate(OLDER).pass(record)).input().body()).isInstanceOf(Unreadable.class);
+            assertThat(new SchemaGate(NEWEST).pass(record)).isSameAs(record);
+        });
+        Consumed plain = spec(null);
+        assertThat(new SchemaGate(OLDER).pass(plain)).isSameAs(plain);
+    }
+
+    private static Consumed spec(BackupPolicy backup) {
+        GuestSpec spec = new GuestSpec(
+                "db", List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
+                GuestSpec.DEFAULT_STOP_GRACE);
+        return record(TopicCatalogue.GUEST_SPECS, "db", new GuestSpecChange("id", "who", "why", Instant.EPOCH, spec.backedUp(backup)));
+    }
+
     private static Consumed record(OperatorCommand.Request request) {
-        byte[] value = NEWEST.of(TopicCatalogue.OPERATOR_COMMANDS)
-                .encode(new OperatorCommand("id", "who", "why", Instant.EPOCH, request));
+        OperatorCommand command = new OperatorCommand("id", "who", "why", Instant.EPOCH, request);
+        return record(TopicCatalogue.OPERATOR_COMMANDS, request.target(), command);
+    }
+
+    private static Consumed record(Topic topic, String key, Record body) {
         return new Consumed(
-                new Position(TopicCatalogue.OPERATOR_COMMANDS.name(), 3),
-                Instant.EPOCH,
-                request.target().getBytes(StandardCharsets.UTF_8),
-                value,
-                Map.of());
+                new Position(topic.name(), 3), Instant.EPOCH, key.getBytes(StandardCharsets.UTF_8), NEWEST.of(topic).encode(body), Map.of());
     }
 }

@@ -57,9 +57,8 @@ public final class PlayedCluster implements AutoCloseable {
     /** What all writers' wall clocks say. */
     static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final Codecs codecs = Codecs.derivingIds();
-    final RecordEncoder encoder =
-            new RecordEncoder(codecs, new Source("test", "a", "test"), InstantSource.fixed(NOW));
+    private final Codecs codecs;
+    final RecordEncoder encoder;
     final TopologyTestDriver driver;
     final Map<String, PlayedNode> nodes = new LinkedHashMap<>();
     private final Map<String, TestInputTopic<byte[], byte[]>> inputs = new LinkedHashMap<>();
@@ -68,6 +67,12 @@ public final class PlayedCluster implements AutoCloseable {
     private long logEnd;
 
     PlayedCluster() {
+        this(Codecs.derivingIds());
+    }
+
+    private PlayedCluster(Codecs codecs) {
+        this.codecs = codecs;
+        this.encoder = new RecordEncoder(codecs, new Source("test", "a", "test"), InstantSource.fixed(NOW));
         Properties settings = new Properties();
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "test");
         settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "none:1");
@@ -84,7 +89,11 @@ public final class PlayedCluster implements AutoCloseable {
 
     /** Settings are in force and three nodes have beaten for two seconds. */
     public static PlayedCluster started() {
-        PlayedCluster cluster = new PlayedCluster();
+        return started(Codecs.derivingIds());
+    }
+
+    static PlayedCluster started(Codecs codecs) {
+        PlayedCluster cluster = new PlayedCluster(codecs);
         cluster.send(TopicCatalogue.CLUSTER_SETTINGS, "cluster", new ClusterSettings(
                 1, "cluster-1", LOG_ID, List.of("a", "b", "c"), Timing.FAST, ClusterSettings.COLD_START_WAIT,
                 ClusterSettings.SUSPECT_ROUNDS, "test", "test"));
