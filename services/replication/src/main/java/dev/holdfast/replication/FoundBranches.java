@@ -33,13 +33,18 @@ final class FoundBranches {
     /** Once for each incarnation: a report may have been lost, and the log forgets those of a node that joined anew. */
     void tellAll() {
         try {
-            for (String guest : driver.guests()) {
-                driver.asides(guest).stream()
-                        .filter(aside -> FoundBranch.isOne(aside.name()))
-                        .forEach(aside -> tell(guest, aside));
-            }
+            driver.guests().forEach(this::tellAll);
         } catch (IOException | RuntimeException unreadable) {
             LOG.warn("cannot read all divergent branches on this node: {}", unreadable.toString());
+        }
+    }
+
+    /** Those of one guest. */
+    void tellAll(String guest) {
+        try {
+            driver.asides(guest).stream().filter(aside -> FoundBranch.isOne(aside.name())).forEach(aside -> tell(guest, aside));
+        } catch (IOException | RuntimeException unreadable) {
+            LOG.warn("cannot read the divergent branches of {} on this node: {}", guest, unreadable.toString());
         }
     }
 }

@@ -100,6 +100,8 @@ final class OwnedGuest implements AutoCloseable {
     private void run() {
         try {
             if (awaitRunning()) {
+                // A start after a restore has just set the volume before it aside.
+                new FoundBranches(owner, driver, reports).tellAll(start.guest());
                 // As long as it is not known to have ended: a guard that is silent once must not end its copies for ever.
                 for (Turn turn = awaitTurn(); turn != null && process.state() != State.DO_NOT_RUN; turn = awaitTurn()) {
                     if (turn.takes()) {

@@ -55,12 +55,7 @@ record Description(
      * @param file its name there, and that of the image file that it becomes
      * @param data how many of its bytes are in blocks that are not all zeros
      */
-    record Device(String file, String snapshot, long bytes, long data) {
-
-        static String fileOf(String path) {
-            return path.replace('/', '+') + ".zvol";
-        }
-    }
+    record Device(String file, String snapshot, long bytes, long data) {}
 
     long files() {
         return counts.files() + devices.size();

@@ -19,6 +19,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -26,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One attempt to make a backup. */
 final class Making {
@@ -35,7 +34,6 @@ final class Making {
     /** The summary's added bytes include those of the devices. */
     record Made(Summary summary, Description description) {}
 
-    private static final Logger LOG = LoggerFactory.getLogger(Making.class);
     private static final String SPEC = "guest.yaml";
     private static final String TREE = "tree";
 
@@ -83,7 +81,7 @@ final class Making {
                     description);
         } catch (BackupException failed) {
             if (failed.kind() == Kind.SOURCE) {
-                leaveNote();
+                leaveNote(failed);
             }
             throw failed;
         } finally {
@@ -122,7 +120,7 @@ final class Making {
             if (parent == null || failed.kind() != Kind.DAMAGED) {
                 throw failed;
             }
-            LOG.info("backing up {} again without the backup before it: {}", guest, failed.getMessage());
+            // The damage may be in the parent alone.
             return repository.backup(stage, arguments(description, null), progress);
         }
     }
@@ -174,19 +172,19 @@ final class Making {
     }
 
     /** Without the note the snapshot is listed, and refused when it is opened. */
-    private void leaveNote() throws InterruptedException {
+    private void leaveNote(BackupException failure) throws InterruptedException {
         byte[] note = "The backup with this run's tag failed.\n".getBytes(StandardCharsets.UTF_8);
         try {
             repository.backupStream("failed.txt", flags(Tags.FAILED), note.length, out -> out.write(note), Progress.NONE);
-        } catch (BackupException failed) {
-            LOG.warn("cannot note at the target that a backup of {} is incomplete: {}", guest, failed.getMessage());
+        } catch (BackupException too) {
+            failure.addSuppressed(too);
         }
     }
 
     private List<Device> devices() throws IOException, BackupException, InterruptedException {
         List<Device> devices = new ArrayList<>();
         for (Map.Entry<String, Path> each : new TreeMap<>(source.devices()).entrySet()) {
-            String file = Device.fileOf(each.getKey());
+            String file = imageName(each.getKey());
             try (FileChannel device = FileChannel.open(each.getValue())) {
                 long length = device.size();
                 long[] data = new long[1];
@@ -197,6 +195,15 @@ final class Making {
             }
         }
         return devices;
+    }
+
+    /** One that no file of the guest has: the image from an earlier restore may still lie there. */
+    private String imageName(String device) {
+        String name = device.replace('/', '+') + ".zvol";
+        while (Files.exists(source.folder().resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+            name += "+";
+        }
+        return name;
     }
 
     /** @return how many bytes an image of it takes */

@@ -33,8 +33,8 @@ abstract class ArchiveFixture {
     static final String GUEST = "db";
     /** No backup has this id. With a parent, the catalogue is not asked. */
     static final String GONE = "0".repeat(64);
-    static final GuestSpec SPEC = ((GuestSpecReading.Accepted)
-                    GuestSpecFile.parse("guest.yaml", "name: db\nport: 5432\nprobe: {kind: tcp}\ncommand: [serve]\nenvironment: {KEY: 'a: b'}\n"))
+    static final GuestSpec SPEC = ((GuestSpecReading.Accepted) GuestSpecFile.parse(
+                    "guest.yaml", "name: db\nport: 5432\nprobe: {kind: tcp}\ncommand: [serve]\nenvironment: {KEY: 'a: b'}\n"))
             .spec();
 
     @TempDir

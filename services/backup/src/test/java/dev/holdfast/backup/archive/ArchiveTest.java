@@ -70,7 +70,8 @@ class ArchiveTest extends ArchiveFixture {
     private void listsNames(Archive.Contents contents, String latin) throws Exception {
         assertThat(entries(contents, "/docs/", false)).extracting(Archive.Entry::path)
                 .containsExactlyInAnyOrder("docs/a*[b]?\\c", "docs/axb-c", "docs/deep", latin, "docs/grüße", "docs/second-name");
-        assertThat(entries(contents, "", true)).extracting(each -> "%s %s %d %o".formatted(each.path(), each.kind(), each.bytes(), each.mode()))
+        assertThat(entries(contents, "", true))
+                .extracting(each -> "%s %s %d %o".formatted(each.path(), each.kind(), each.bytes(), each.mode()))
                 .contains("docs/deep/file file 5 4750", "link link 0 777", "locked folder 0 555")
                 .anyMatch(line -> line.startsWith("docs/second-name file 700000 "));
         assertFails(Kind.OTHER, "has no 'inner/deep'", () -> entries(contents, "inner/deep", false));
@@ -152,12 +153,14 @@ class ArchiveTest extends ArchiveFixture {
     @Test
     void aBlockDeviceComesBackAsASparseImage() throws Exception {
         Path device = Files.write(temp.resolve("device"), Arrays.copyOf(random(1, 70_000), 2_000_000));
+        Files.writeString(live.resolve("vm+disk0.zvol"), "of an earlier restore");
         Backup made = archive.make(source(Layout.FILES, Map.of("vm/disk0", device)), TestBackups.job(SPEC, GONE), Progress.NONE);
 
         Path restored = restore(null);
 
-        assertThat(restored.resolve("vm+disk0.zvol")).hasSameBinaryContentAs(device);
-        assertThat(Long.parseLong(shell(restored, "du -k *.zvol | cut -f1").strip())).isLessThan(200);
+        assertThat(restored.resolve("vm+disk0.zvol")).hasContent("of an earlier restore");
+        assertThat(restored.resolve("vm+disk0.zvol+")).hasSameBinaryContentAs(device);
+        assertThat(Long.parseLong(shell(restored, "du -k *.zvol+ | cut -f1").strip())).isLessThan(200);
         assertThat(archive.list()).extracting(Archive.Listed::id).containsExactly(made.id());
         assertThat(Tags.needs(repository().snapshots().getLast())).containsExactly(repository().snapshots().getFirst().id());
     }

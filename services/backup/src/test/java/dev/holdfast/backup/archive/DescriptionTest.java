@@ -20,13 +20,14 @@ class DescriptionTest {
             {"version": 1, "cluster": "clinic", "clusterId": "id", "nodeAddresses": {"a": "10.0.0.1"}, "node": "b",
              "dataAt": "2026-03-01T02:00:00Z", "layout": "files", "folder": "files", "names": 3, "files": 2, "bytes": 7, "storedFiles": 2,
              "storedBytes": 7, "devices": [{"file": "disk.zvol", "snapshot": "0123abcd", "bytes": 9, "data": 4}],
-             "command": ["nohup", "serve"], "spec": "name: db\\nport: 80\\nprobe: {kind: tcp}\\ncommand: [nohup, serve]\\n", "addedLater": true}
+             "command": ["nohup", "serve"], "spec": "name: db\\nport: 80\\nprobe: {kind: tcp}\\ncommand: [nohup, serve]\\n",
+             "addedLater": true}
             """;
 
     static Description description(long bytes) {
         return new Description(
-                "name: db\nport: 80\nprobe: {kind: tcp}\ncommand: [nohup, serve]\n", List.of("nohup", "serve"), "clinic", "id", Map.of("a", "10.0.0.1"), "b",
-                TestBackups.DATA_AT, Layout.FILES, "files", new Counts(3, 2, bytes, 2, bytes),
+                "name: db\nport: 80\nprobe: {kind: tcp}\ncommand: [nohup, serve]\n", List.of("nohup", "serve"), "clinic", "id",
+                Map.of("a", "10.0.0.1"), "b", TestBackups.DATA_AT, Layout.FILES, "files", new Counts(3, 2, bytes, 2, bytes),
                 List.of(new Description.Device("disk.zvol", "0123abcd", 9, 4)));
     }
 
@@ -41,7 +42,8 @@ class DescriptionTest {
 
     @Test
     void aCommandThatANewGuestMayNotHaveIsStillRead() throws Exception {
-        String handingOver = VERSION_1.replace("\"nohup\", \"serve\"", "\"docker\", \"run\", \"db\"").replace("nohup, serve", "docker, run, db");
+        String handingOver =
+                VERSION_1.replace("\"nohup\", \"serve\"", "\"docker\", \"run\", \"db\"").replace("nohup, serve", "docker, run, db");
 
         assertThat(decode(handingOver).spec().command()).containsExactly("docker", "run", "db");
     }
@@ -54,7 +56,8 @@ class DescriptionTest {
     @Test
     void namesThatLeadOutOfTheFolderAreRefused() {
         assertThatThrownBy(() -> decode(VERSION_1.replace("disk.zvol", "../disk"))).isInstanceOf(SnapshotDamaged.class);
-        assertThatThrownBy(() -> decode(VERSION_1.replace("\"folder\": \"files\"", "\"folder\": \"..\""))).isInstanceOf(SnapshotDamaged.class);
+        assertThatThrownBy(() -> decode(VERSION_1.replace("\"folder\": \"files\"", "\"folder\": \"..\"")))
+                .isInstanceOf(SnapshotDamaged.class);
     }
 
     @Test

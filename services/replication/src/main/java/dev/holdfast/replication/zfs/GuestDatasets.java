@@ -6,6 +6,8 @@ import dev.holdfast.replication.zfs.GuestState.Snap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The datasets of one guest, and the few things that are done to them; see the package description. */
@@ -28,6 +30,8 @@ final class GuestDatasets {
     final Keys keys;
     final Mounts mounts;
     final ReplicaProperties replicaProperties;
+    /** What backups read now. */
+    final Set<MountedSnapshot> beingRead = ConcurrentHashMap.newKeySet();
     private final Zfs zfs;
     private final ZfsCapabilities can;
     private final DatasetName container;
@@ -106,9 +110,13 @@ final class GuestDatasets {
 
     /**
      * Some ZFS unmounts what has grown out of a dataset when that is renamed, and cannot if it has children inside: then
-     * that is done here, for what is aside; nothing else of a guest is mounted when its history moves.
+     * that is done here, for what is aside. A backup loses what it reads. Nothing else of a guest is mounted when its history moves.
      */
     void rename(GuestState state, String from, String to) throws IOException {
+        // Nothing has grown out of a prepared clone.
+        if (!from.equals(named(PREPARED))) {
+            beingRead.forEach(MountedSnapshot::takeAway);
+        }
         List<Dataset> inTheWay = state.partsBeginning(ASIDE).stream()
                 .filter(aside -> aside.is("mounted", "yes") && !aside.name().equals(from))
                 .filter(aside -> !state.children(aside).isEmpty())

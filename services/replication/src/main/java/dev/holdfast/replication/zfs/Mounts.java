@@ -90,8 +90,13 @@ final class Mounts {
 
     private void mountLoaded(Dataset dataset) throws IOException {
         keys.load(dataset);
+        mountOnce(dataset.name());
+    }
+
+    /** Nothing if it is mounted. */
+    void mountOnce(String dataset) throws IOException {
         try {
-            zfs.runOnceFree(List.of("zfs", "mount", dataset.name()));
+            zfs.runOnceFree(List.of("zfs", "mount", dataset));
         } catch (ZfsFailed failed) {
             if (!failed.says("already mounted")) {
                 throw failed;

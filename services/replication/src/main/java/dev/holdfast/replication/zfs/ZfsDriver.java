@@ -56,6 +56,7 @@ public final class ZfsDriver implements VolumeDriver {
     private final Zfs zfs;
     private final ZfsCapabilities can;
     private final Steps steps;
+    private final Readers readers;
     private final Map<String, GuestDatasets> guests = new ConcurrentHashMap<>();
 
     private ZfsDriver(Config config, Zfs zfs, Steps steps) throws IOException {
@@ -64,6 +65,7 @@ public final class ZfsDriver implements VolumeDriver {
         this.zfs = zfs;
         this.steps = steps;
         this.can = ZfsCapabilities.detect(zfs);
+        this.readers = new Readers(zfs, root, config.mounts());
     }
 
     /**
@@ -79,6 +81,7 @@ public final class ZfsDriver implements VolumeDriver {
     public static ZfsDriver open(Config config, Zfs zfs, Steps steps) throws IOException {
         ZfsDriver driver = new ZfsDriver(config, zfs, steps);
         driver.createWithParents(driver.root);
+        driver.readers.sweep();
         for (String guest : driver.guests()) {
             Tidying.atOpen(driver.datasets(guest));
         }
@@ -249,7 +252,12 @@ public final class ZfsDriver implements VolumeDriver {
 
     @Override
     public ReadableSnapshot read(String guest, String snapshot) throws IOException {
-        throw new UnsupportedOperationException();
+        readers.sweep();
+        MountedSnapshot mounted = withDatasets(guest, datasets -> {
+            GuestState state = datasets.state();
+            return readers.open(datasets, state, state.find(snapshot).orElseThrow(() -> notHere(snapshot)));
+        });
+        return mounted.withDevices();
     }
 
     private static NoSuchFileException notHere(String snapshot) {

@@ -10,6 +10,7 @@
  * &lt;dataset&gt;/&lt;guest&gt;/prepared       a clone made ahead of a promotion
  * &lt;dataset&gt;/&lt;guest&gt;/branch-&lt;n&gt;     snapshots that the replica's history left behind; goes with the last of them
  * &lt;dataset&gt;/&lt;guest&gt;/aside-&lt;name&gt;   a superseded live, kept, mounted read-only at &lt;mounts&gt;/&lt;guest&gt;/aside/&lt;name&gt;
+ * &lt;dataset&gt;/backup:&lt;guest&gt;:&lt;n&gt;     a clone that a backup reads, read-only below &lt;mounts&gt;.backup
  * </pre>
  * A snapshot is named {@code hf-<epoch>-<sequence>} and is known by its GUID, which is the same wherever it was received
  * and never that of another one: a name alone proves nothing. It is complete once the property
@@ -30,7 +31,7 @@
  * {@code holdfast:receiving} (GUID and identity of what is being received, set before its first byte). On live:
  * {@code holdfast:origin} (the promotion that made it). On an aside: {@code holdfast:aside} (divergent bytes, since
  * when). On a replica {@code com.sun:auto-snapshot} and {@code volmode}, so that others leave it alone. Holds:
- * {@code holdfast:sending} while a snapshot is sent or built on, {@code holdfast:common-<node>}.
+ * {@code holdfast:sending} while a snapshot is sent, built on or backed up, {@code holdfast:common-<node>}.
  *
  * <p>Where ZFS has bookmarks, whatever was sent leaves one of its own name, and an increment can build on that when the
  * snapshot itself was destroyed. Only the source needs no more of a base; the target has to have all of it.
