@@ -67,7 +67,7 @@ final class Attempt {
             id = choose(source.list(), backup, older);
             contents = source.open(id);
             Trial trial = new Trial(workspace, host, settings, contents.spec(), present);
-            restore();
+            restoreWithRetry();
             return trial.run(progress);
         } catch (BackupException failed) {
             return ofTarget(failed);
@@ -95,6 +95,18 @@ final class Attempt {
 
     private static NotProven gone() {
         return new NotProven("the target does not have that backup, perhaps it was thinned out: choose one of 'holdfast backup list'");
+    }
+
+    /** Thinning out moves data that is kept, too: a restore at that moment misses it, and the next one finds it. */
+    private void restoreWithRetry() throws IOException, NotProven, BackupException, InterruptedException {
+        try {
+            restore();
+        } catch (BackupException failed) {
+            if (failed.kind() != BackupFailure.Kind.DAMAGED) {
+                throw failed;
+            }
+            restore();
+        }
     }
 
     private void restore() throws IOException, NotProven, BackupException, InterruptedException {

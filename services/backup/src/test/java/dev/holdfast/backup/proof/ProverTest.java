@@ -72,6 +72,21 @@ class ProverTest {
     }
 
     @Test
+    void damageIsBelievedOnlyIfASecondRestoreIntoAnEmptyFolderFindsIt() throws Exception {
+        ProofNode.Restore second = node.restore;
+        node.restore = copy -> {
+            Files.writeString(copy.resolve("half"), "");
+            node.restore = again -> {
+                assertThat(again).isEmptyDirectory();
+                second.into(again);
+            };
+            throw new BackupException(BackupFailure.Kind.DAMAGED, "a pack is missing");
+        };
+
+        assertNotProven(node.prove(SHOP), "vault does not answer");
+    }
+
+    @Test
     void anOlderBackupIsTakenWhereThereIsOne() throws Exception {
         node.listed = Stream.of("a1", "b1", "b2").map(id -> new Archive.Listed(id, ProofNode.DATA_AT, ProofNode.DATA_AT)).toList();
 
