@@ -67,10 +67,11 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
         if (text.contains(Passwords.IN_FILE)) {
             return;
         }
-        // Whole, for a path with blanks; then word by word, for a script.
-        Stream<String> whole = Stream.of(text.substring(text.indexOf('=') + 1).split(":"))
-                .filter(each -> Files.exists(Path.of(withoutStar(each))));
-        Stream.concat(whole, BETWEEN_WORDS.splitAsStream(text)).filter(word -> word.startsWith("/")).forEach(word -> {
+        // Whole if it is a path, which may have blanks; else word by word, as a script.
+        Stream<String> words = Stream.of(text.substring(text.indexOf('=') + 1).split(":"))
+                .flatMap(part -> Files.exists(Path.of(withoutStar(part))) ? Stream.of(part) : BETWEEN_WORDS.splitAsStream(part));
+        Stream<String> before = BETWEEN_WORDS.splitAsStream(text.substring(0, text.indexOf('=') + 1));
+        Stream.concat(before, words).filter(word -> word.startsWith("/")).forEach(word -> {
             Path path = Path.of(withoutStar(word)).normalize();
             (isCode || CODE_SETTING.matcher(text).matches() || looksLikeCode(path) ? code : other).add(path);
         });

@@ -36,26 +36,26 @@ class MachineProofTest {
     @Test
     void aMachineOnABridgeAnswersAtItsOwnAddress() throws Exception {
         Assumptions.assumeTrue(Files.isWritable(Path.of("/dev/net/tun")), "this user cannot open /dev/net/tun");
-        assertProven(machine("network: [{bridge: br0}]", "http"));
+        assertProven(machine("memory: 160MiB, network: [{bridge: br0}]", "http"));
     }
 
     @Test
     @Tag("bench")
     void aMachineWithUefiAnswersAtAForwardedPort() throws Exception {
-        assertProven(machine("firmware: uefi, network: [{forward: {80: 80}}]", "http"));
+        assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http"));
     }
 
     @Test
     @Tag("bench")
     void aMachineWithoutANetworkAnswersByItsAgent() throws Exception {
-        assertProven(machine("agent: true", "agent"));
+        assertProven(machine("memory: 160MiB, agent: true", "agent"));
     }
 
     @Test
     void aDiskThatIsALinkToAFileOfTheNodeFails() throws Exception {
         Files.createSymbolicLink(node.data.resolve("system.raw"), Path.of("/etc/passwd"));
 
-        Proof proof = node.prove(machine("agent: true", "agent"));
+        Proof proof = node.prove(machine("memory: 160MiB, agent: true", "agent"));
 
         assertThat(proof.detail()).contains("system.raw is not a file in the guest's data folder");
         assertThat(proof.verdict()).isEqualTo(Verdict.FAILED);
@@ -77,7 +77,7 @@ class MachineProofTest {
     private static GuestSpec machine(String more, String probe) {
         return ProofNode.spec("""
                 name: shop
-                machine: {memory: 160MiB, cpu: max, accelerator: emulated, %s,
+                machine: {cpu: max, accelerator: emulated, %s,
                   disks: [{file: system.raw}, {file: /srv/iso/gone.iso, kind: cdrom}]}
                 address: 10.0.2.15
                 port: 80

@@ -166,6 +166,21 @@ class SandboxTest {
     }
 
     @Test
+    void theWholeCopyEndsWithTheProcessThatTheGuardKills() throws Exception {
+        node.progress = (step, done, total) -> {
+            if (step.startsWith("waiting")) {
+                node.entrusted.forEach(ProcessHandle::destroyForcibly);
+            }
+        };
+
+        Proof proof = node.prove(ProofNode.script("sleep 1000", ""));
+
+        assertThat(proof.verdict()).isEqualTo(Verdict.NOT_PROVEN);
+        assertThat(proof.detail()).contains("ended from outside");
+        node.assertNothingIsLeft();
+    }
+
+    @Test
     void aCopyThatTakesMoreMemoryThanIsSpareIsEnded() throws Exception {
         node.spareMemory = 160L << 20;
 
