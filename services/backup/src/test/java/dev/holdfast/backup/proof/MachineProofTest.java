@@ -42,7 +42,7 @@ class MachineProofTest {
     @Test
     @Tag("bench")
     void aMachineWithUefiAnswersAtAForwardedPort() throws Exception {
-        assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http"));
+        assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http").at("10.77.0.50"));
     }
 
     @Test
