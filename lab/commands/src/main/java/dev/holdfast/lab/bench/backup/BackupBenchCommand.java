@@ -31,6 +31,9 @@ import picocli.CommandLine.Option;
         })
 public final class BackupBenchCommand extends Verb {
 
+    /** A snapshot reads each changed file whole. With a database of many files the days pass faster. */
+    private static final int SEGMENT_MB = 4;
+
     @Option(names = "--year", description = "365 daily backups of a guest that changes in pieces of 1 MB")
     private boolean year;
 
@@ -40,7 +43,10 @@ public final class BackupBenchCommand extends Verb {
     @Option(names = "--size", paramLabel = "MB", defaultValue = "1000", description = "Size of the guest. Default: ${DEFAULT-VALUE}")
     private int size;
 
-    @Option(names = "--files", paramLabel = "N", description = "Number of its small files. Default: 8 for each MB")
+    @Option(
+            names = "--files",
+            paramLabel = "N",
+            description = "Number of its small files. Default: 8 for each MB, and 100 with --year or --month")
     private Integer files;
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "Rounds of the comparison. Default: ${DEFAULT-VALUE}")
@@ -78,7 +84,9 @@ public final class BackupBenchCommand extends Verb {
     @Override
     public Integer call() throws InterruptedException {
         check();
-        GuestData data = new GuestData(size, files == null ? 8 * size : files);
+        GuestData data = year || month
+                ? new GuestData(size, files == null ? 100 : files, SEGMENT_MB)
+                : new GuestData(size, files == null ? 8 * size : files, 2 * size);
         try {
             Path parent = folder == null ? Path.of(System.getProperty("java.io.tmpdir")) : folder;
             Path place = Files.createTempDirectory(parent.toAbsolutePath(), "holdfast-bench");

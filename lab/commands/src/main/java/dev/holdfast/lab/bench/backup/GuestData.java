@@ -11,19 +11,19 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * The files of the measured guest: 16 % small text files, 36 % that do not compress, and a database file of 48 % that compresses to
+ * The files of the measured guest: 16 % small text files, 36 % that do not compress, and a database of 48 % that compresses to
  * about a half. The same calls give the same bytes.
  *
  * @param megabytes of 1,000,000 bytes
  * @param smallFiles how many files share the text
+ * @param segmentMegabytes the most in one file of the database; a multiple of 2, so that no piece of a change spans two files
  */
-record GuestData(int megabytes, int smallFiles) {
+record GuestData(int megabytes, int smallFiles, int segmentMegabytes) {
 
     static final int MB = 1_000_000;
 
     private static final int FILES_IN_A_FOLDER = 200;
     private static final int PAGE = 4_000;
-    private static final String DATABASE = "database";
 
     void write(Path folder) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
@@ -37,7 +37,9 @@ record GuestData(int megabytes, int smallFiles) {
             Files.write(shelf.resolve(file + ".txt"), text);
         }
         fill(folder.resolve("pictures"), share(36), random, PAGE);
-        fill(folder.resolve(DATABASE), share(48), random, PAGE / 2);
+        for (long at = 0; at < share(48); at += segmentBytes()) {
+            fill(segment(folder, at), Math.min(segmentBytes(), share(48) - at), random, PAGE / 2);
+        }
     }
 
     /** Writes over so many percent of the guest's size, in pieces at different places of the database. */
@@ -48,9 +50,9 @@ record GuestData(int megabytes, int smallFiles) {
                 .distinct()
                 .limit(Math.clamp(share(percent) / pieceBytes, 1, places))
                 .toArray();
-        try (FileChannel file = FileChannel.open(folder.resolve(DATABASE), StandardOpenOption.WRITE)) {
-            for (long place : chosen) {
-                write(file, place * pieceBytes, pages(pieceBytes, random, PAGE / 2));
+        for (long place : chosen) {
+            try (FileChannel file = FileChannel.open(segment(folder, place * pieceBytes), StandardOpenOption.WRITE)) {
+                write(file, place * pieceBytes % segmentBytes(), pages(pieceBytes, random, PAGE / 2));
             }
         }
     }
@@ -73,6 +75,14 @@ record GuestData(int megabytes, int smallFiles) {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.map(folder::relativize).sorted().toList();
         }
+    }
+
+    private Path segment(Path folder, long at) {
+        return folder.resolve("database-" + at / segmentBytes());
+    }
+
+    private long segmentBytes() {
+        return (long) segmentMegabytes * MB;
     }
 
     private long share(int percent) {

@@ -100,8 +100,8 @@ final class History {
     }
 
     private Step thin(int day) throws IOException, InterruptedException {
-        Thinning.Settings settings =
-                new Thinning.Settings(server.served(), Server.PASSWORD, place.resolve("state"), false, Set.of(), Set.of(), Duration.ZERO, 0);
+        Thinning.Settings settings = new Thinning.Settings(
+                server.served(), Server.PASSWORD, place.resolve("state"), false, Set.of(), Set.of(), Duration.ZERO, 0);
         Clock noon = Clock.fixed(timeOf(day).plus(Duration.ofHours(10)), ZoneOffset.UTC);
         long before = Folders.bytes(repository());
         long begun = System.nanoTime();

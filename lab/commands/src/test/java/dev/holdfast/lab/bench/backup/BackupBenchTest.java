@@ -23,7 +23,7 @@ class BackupBenchTest {
 
     @Test
     void theComparisonSeesAChangeAndTheSameSeedGivesTheSameBytes() throws IOException {
-        GuestData data = new GuestData(3, 5);
+        GuestData data = new GuestData(10, 5, 2);
         Path one = place.resolve("one");
         Path other = place.resolve("other");
         data.write(one);
@@ -33,7 +33,7 @@ class BackupBenchTest {
         assertThat(GuestData.areEqual(one, other)).isFalse();
         data.change(other, 2, 16_000, 7);
         assertThat(GuestData.areEqual(one, other)).isTrue();
-        assertThat(Folders.bytes(one)).isEqualTo(3_000_000);
+        assertThat(Folders.bytes(one)).isEqualTo(10_000_000);
     }
 
     @Test
