@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
             // .
             // list, proofs
             // .
-            // restore, ls, get
+            BackupRestore.class, BackupLs.class, BackupGet.class,
             // .
             BackupThin.class,
             BackupSpace.class,

@@ -24,7 +24,7 @@ import java.util.Objects;
  * Has a guest start for the first time where its data is. It is declared for that node alone: anywhere else it would begin without
  * any. Once it has run there, the log knows whose data is the newest, and the other nodes may be allowed as well.
  */
-final class FirstStart {
+public final class FirstStart {
 
     private static final Duration START_WITHIN = Duration.ofMinutes(5);
     private static final Duration LOOK = Duration.ofSeconds(1);
@@ -37,7 +37,7 @@ final class FirstStart {
 
     private String toldReason;
 
-    FirstStart(ClusterAccess access, Operator operator, Reach reach, TargetNode node, Screen screen) {
+    public FirstStart(ClusterAccess access, Operator operator, Reach reach, TargetNode node, Screen screen) {
         this.access = access;
         this.operator = operator;
         this.reach = reach;
@@ -82,7 +82,7 @@ final class FirstStart {
      * @return what holds now
      * @throws Failure if it does not start; it stays declared, and says how to go on
      */
-    String run(GuestSpec wanted) {
+    public String run(GuestSpec wanted) {
         Map<String, GuestState> guests = guests();
         GuestSpec addressed = new GuestAddresses(reach, guests.values()).addressed(wanted);
         declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());

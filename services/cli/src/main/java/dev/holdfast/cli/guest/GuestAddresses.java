@@ -15,20 +15,20 @@ import java.util.stream.IntStream;
  * Gives a guest that names no address one of its own, {@code net.100.1} and on, in the cluster's part of the loopback.
  * Where nodes have machines of their own there is no such part: the guest has the address of the node it runs on.
  */
-final class GuestAddresses {
+public final class GuestAddresses {
 
     private static final int LAST = 254;
 
     private final Reach reach;
     private final Collection<GuestState> guests;
 
-    GuestAddresses(Reach reach, Collection<GuestState> guests) {
+    public GuestAddresses(Reach reach, Collection<GuestState> guests) {
         this.reach = reach;
         this.guests = guests;
     }
 
     /** The guest at its own address: the one it names, or had before, or the first that no other guest has. */
-    GuestSpec addressed(GuestSpec spec) {
+    public GuestSpec addressed(GuestSpec spec) {
         return switch (reach) {
             case Net net -> spec.address() != null ? spec : spec.at(before(net, spec.name()));
             case Addresses machines -> {

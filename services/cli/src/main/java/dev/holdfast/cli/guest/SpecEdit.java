@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
  * Changes fields of a specification by name, {@code replication.interval=5s}. The result is read again as a file, so
  * that one set of rules and sentences holds for both.
  */
-final class SpecEdit {
+public final class SpecEdit {
 
     private static final Set<String> NOTHING = Set.of("", "~", "null");
 
@@ -26,7 +26,7 @@ final class SpecEdit {
     private final String guest;
     private final List<String> command;
 
-    SpecEdit(GuestSpec spec) {
+    public SpecEdit(GuestSpec spec) {
         this.fields = GuestSpecText.fields(spec);
         this.guest = spec.name();
         this.command = spec.command();
@@ -41,7 +41,7 @@ final class SpecEdit {
      * @param assignment {@code KEY=VALUE}, the value as in a file
      * @throws Failure if it is no assignment, or sets what cannot be changed
      */
-    SpecEdit set(String assignment) {
+    public SpecEdit set(String assignment) {
         int equals = assignment.indexOf('=');
         if (equals < 1) {
             throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example replication.interval=5s");
@@ -64,7 +64,7 @@ final class SpecEdit {
      *
      * @throws Failure with every rule that it breaks
      */
-    GuestSpec done() {
+    public GuestSpec done() {
         return SpecText.accepted(GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command));
     }
 

@@ -88,6 +88,8 @@ final class Delivery {
             }
             return false;
         }
+        // What is staged from here on is not what a restore has noted.
+        Files.deleteIfExists(record.resolveSibling(guest + ".restore"));
         Path folder = staged.open();
         missing = parts.stream().filter(part -> missing(part, known, folder)).toList();
         requireRoom(folder, missing);

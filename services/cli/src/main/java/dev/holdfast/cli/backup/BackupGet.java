@@ -1,0 +1,72 @@
+package dev.holdfast.cli.backup;
+
+import dev.holdfast.backup.BackupException;
+import dev.holdfast.cli.restore.Chosen;
+import dev.holdfast.cli.restore.OneFile;
+import dev.holdfast.cli.restore.PathInBackup;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Size;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Fetches one file from a backup. */
+@Command(
+        name = "get",
+        description = {
+            "Get one file from a backup.",
+            "It follows no link. The file gets mode 600, and its name only when it is whole. See docs/restoring.md.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast backup get shop-db data/postgresql.conf",
+            "  ./holdfast backup get shop-db data/pg_hba.conf --before 48h --to old.conf",
+            "  ./holdfast backup get office /etc/fstab --disk system.raw --partition 2",
+        })
+final class BackupGet extends BackupReading {
+
+    @Parameters(index = "0", paramLabel = "GUEST", description = "The guest whose backup it is.")
+    private String guest;
+
+    @Parameters(index = "1", paramLabel = "PATH", description = "The file, from the top of the volume or of the disk's file system.")
+    private String path;
+
+    @Option(names = "--to", paramLabel = "FILE", description = "The file to write. Default: its name, in the current folder")
+    private Path to;
+
+    @Option(names = "--force", description = "Overwrite that file if it exists.")
+    private boolean force;
+
+    @Mixin
+    private DiskOptions disk;
+
+    @Override
+    public Integer call() {
+        PathInBackup wanted = PathInBackup.of(path);
+        if (wanted.names().isEmpty()) {
+            throw Failure.badInput("name one file. For all of them use './holdfast backup restore " + guest + " --to FOLDER'");
+        }
+        Path written = (to == null ? Path.of(wanted.names().getLast()) : to).toAbsolutePath();
+        OneFile file = new OneFile(written, force);
+        boolean isInDisk = disk.isGiven();
+        try (BackupTargetAccess at = openToRead(guest)) {
+            Chosen backup = attempt(() -> choose(at, guest, wish()));
+            long bytes = attempt(() -> isInDisk
+                    ? disk.inside(backup, screen(), reader -> file.write(part -> reader.copy(wanted.names(), part)))
+                    : fetch(backup, wanted, file));
+            screen().result("Wrote %s (%s) from %s.".formatted(PathInBackup.shown(written.toString()), Size.of(bytes), backup.named()),
+                    backup.fields(guest).and("path", wanted.text()).and("file", written.toString()).and("bytes", bytes));
+        }
+        return ExitCode.OK;
+    }
+
+    private long fetch(Chosen backup, PathInBackup wanted, OneFile file) throws BackupException, IOException, InterruptedException {
+        try (BackupTargetProgress progress = new BackupTargetProgress(screen())) {
+            return file.write(part -> backup.archive().get(backup.contents(), wanted.text(), part, progress));
+        }
+    }
+}
