@@ -3,12 +3,15 @@ package dev.holdfast.cli.restore;
 import dev.holdfast.cli.guest.GuestAddresses;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Reach;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;
 import java.util.ArrayList;
@@ -68,7 +71,7 @@ final class CopySpec {
     /** The original may have been removed, and be added again. */
     private GuestSpec free(GuestSpec copy) {
         List<GuestState> all = new ArrayList<>(guests);
-        all.add(GuestState.declared(original));
+        all.addAll(Fold.apply(ClusterState.EMPTY, new GuestEvent.GuestDeclared(original.name(), original)).guests().values());
         return new GuestAddresses(reach, all).addressed(copy);
     }
 
