@@ -10,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
 
 /** The place on a node where a guest's start finds restored data. A start takes only what is whole. One command at a time has it. */
@@ -90,18 +89,7 @@ final class Staging implements AutoCloseable {
             staged.discard();
             throw failed;
         }
-        ownLikeLive(folder);
         staged.complete();
-    }
-
-    /** Only the first start of a guest gives the folder to the guest's account. */
-    private void ownLikeLive(Path folder) throws IOException {
-        Path live = node.live(guest);
-        if (Files.isDirectory(live)) {
-            for (String attribute : List.of("unix:gid", "unix:uid", "unix:mode")) {
-                Files.setAttribute(folder, attribute, Files.getAttribute(live, attribute));
-            }
-        }
     }
 
     /** Nothing is left to go on with. */
