@@ -63,7 +63,8 @@ public final class Disk {
             case FAT -> new FatReader(image, partition);
             case NTFS -> new NtfsReader(image, partition);
             case XFS, BTRFS, LVM, ENCRYPTED, SWAP, UNKNOWN -> throw new DiskException(
-                    "partition %d is %s; only ext2-4, FAT and NTFS are read here. ".formatted(partition.number(), partition.content().label())
+                    "partition %d is %s; only ext2-4, FAT and NTFS are read here. "
+                            .formatted(partition.number(), partition.content().label())
                     + "Fetch the image with 'backup get GUEST DISK', run 'apt-get install guestfish', and open it with "
                     + "'guestfish --ro --format=raw -a DISK -i'");
         };

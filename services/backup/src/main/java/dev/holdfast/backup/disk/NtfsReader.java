@@ -27,7 +27,8 @@ final class NtfsReader implements DiskReader {
     }
 
     private static void cut(RawImage image, Partition partition) throws IOException {
-        try (FileChannel to = FileChannel.open(image.file().resolveSibling(FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        Path copy = image.file().resolveSibling(FILE);
+        try (FileChannel to = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer zeros = ByteBuffer.allocate(PIECE);
             for (long at = 0; at < partition.bytes(); at += PIECE) {
                 ByteBuffer piece = image.read(partition.offset() + at, (int) Math.min(PIECE, partition.bytes() - at));

@@ -144,8 +144,8 @@ class DiskTest {
     }
 
     private void ext4(int atMib) throws Exception {
-        run("mke2fs", "-q", "-F", "-t", "ext4", "-O", "inline_data", "-d", folder.resolve("files").toString(), "-E", "offset=" + atMib * MIB,
-                "image", "8M");
+        run("mke2fs", "-q", "-F", "-t", "ext4", "-O", "inline_data", "-d", folder.resolve("files").toString(),
+                "-E", "offset=" + atMib * MIB, "image", "8M");
     }
 
     /** An MBR, or a link of its chain, with two entries: type, beginning and length in MiB. */

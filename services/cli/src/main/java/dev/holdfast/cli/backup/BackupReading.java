@@ -114,8 +114,8 @@ abstract class BackupReading extends Verb {
     }
 
     private static Choice.Known known(BackupLedger.Entry entry) {
-        return new Choice.Known(
-                entry.backup().id(), entry.backup().at(), entry.verdict().filter(proof -> proof.verdict() == Proof.Verdict.FAILED).isPresent());
+        boolean failed = entry.verdict().filter(proof -> proof.verdict() == Proof.Verdict.FAILED).isPresent();
+        return new Choice.Known(entry.backup().id(), entry.backup().at(), failed);
     }
 
     static Archive archive(BackupTargetAccess at, String guest) {

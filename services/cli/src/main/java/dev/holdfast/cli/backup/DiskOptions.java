@@ -49,7 +49,8 @@ final class DiskOptions {
             throw Failure.badInput("--scratch " + scratch + " is no folder");
         }
         try (Scratch work = new Scratch(scratch)) {
-            screen.progress("Fetching the whole disk image " + PathInBackup.shown(image) + " into " + scratch + ". It is deleted afterwards.");
+            screen.progress("Fetching the whole disk image %s into %s. It is deleted afterwards."
+                    .formatted(PathInBackup.shown(image), scratch));
             Path file = work.folder().resolve("fetched");
             try (BackupTargetProgress progress = new BackupTargetProgress(screen)) {
                 backup.archive().get(backup.contents(), image, file, progress);
@@ -62,7 +63,8 @@ final class DiskOptions {
 
     /** The disks of a machine are raw, whatever their names. */
     private static Disk.Format format(String image, MachineSpec machine) {
-        boolean isOfMachine = machine != null && machine.disks().stream().anyMatch(each -> PathInBackup.of(each.file()).text().equals(image));
+        boolean isOfMachine = machine != null
+                && machine.disks().stream().anyMatch(each -> PathInBackup.of(each.file()).text().equals(image));
         return !isOfMachine && image.toLowerCase(Locale.ROOT).endsWith(".qcow2") ? Disk.Format.QCOW2 : Disk.Format.RAW;
     }
 }

@@ -17,8 +17,8 @@ public record OldClusterQuestion(boolean confirmed) {
         if (confirmed) {
             return;
         }
-        String danger = "These backups are from the cluster " + PlainText.line(String.join(", ", clusters)) + ". Nothing of it answers from "
-                + "here, but it may only be cut off. If it runs again, each guest runs twice.";
+        String danger = "These backups are from the cluster " + PlainText.line(String.join(", ", clusters))
+                + ". Nothing of it answers from here, but it may only be cut off. If it runs again, each guest runs twice.";
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw Failure.failed(danger + " If its machines are gone for good, add --old-cluster-is-gone");

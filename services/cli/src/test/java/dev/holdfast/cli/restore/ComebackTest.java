@@ -40,7 +40,8 @@ class ComebackTest {
 
     private Comebacks comebacks(boolean confirmed, Map<String, GuestSpec> saved) {
         return new Comebacks(new Comeback(cluster.site(), "safe", List.of(), place -> answering.contains(place.host())), cluster.screen(),
-                (guest, wish) -> SmallCluster.backup(wish.id() == null ? "id" + cluster.fetches : wish.id(), saved.get(guest)), clusters -> {
+                (guest, wish) -> SmallCluster.backup(wish.id() == null ? "id" + cluster.fetches : wish.id(), saved.get(guest)),
+                clusters -> {
                     if (!confirmed) {
                         throw new CancellationException(clusters.toString());
                     }
@@ -90,7 +91,8 @@ class ComebackTest {
                 throw new CancellationException();
             }
         };
-        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false)).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .isInstanceOf(CancellationException.class);
         answering.add("127.81.100.1");
 
         comebacks(false, Map.of("shop", SHOP)).one("shop", NEWEST, false);

@@ -136,7 +136,8 @@ final class SmallCluster implements Cluster {
         if (guest.isWanted() && guest.runners().isEmpty()) {
             start(guest);
         } else if (!guest.isWanted() && !guest.runners().isEmpty()) {
-            apply(new GuestEvent.RunnerDischarged(guest.name(), guest.runners().getFirst(), GuestEvent.Ending.ASKED, null, Duration.ZERO, "ended"));
+            apply(new GuestEvent.RunnerDischarged(
+                    guest.name(), guest.runners().getFirst(), GuestEvent.Ending.ASKED, null, Duration.ZERO, "ended"));
         }
         atChange.run();
     }

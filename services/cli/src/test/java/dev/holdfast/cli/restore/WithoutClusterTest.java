@@ -169,7 +169,8 @@ class WithoutClusterTest {
     void aFileComesOutOfADiskImage() {
         Assumptions.assumeTrue(Files.isExecutable(MKE2FS), "mke2fs is not installed");
 
-        int code = run("get", "shop", "/table", "--disk", "system.raw", "--partition", 1, "--scratch", folder, "--to", folder.resolve("got"));
+        int code = run(
+                "get", "shop", "/table", "--disk", "system.raw", "--partition", 1, "--scratch", folder, "--to", folder.resolve("got"));
 
         assertThat(code).as(said).isEqualTo(ExitCode.OK);
         assertThat(said).contains("Fetching the whole disk image");
