@@ -16,7 +16,9 @@ import dev.holdfast.cli.restore.ToFolder;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
@@ -24,6 +26,7 @@ import dev.holdfast.view.read.Operator;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -128,6 +131,9 @@ final class BackupRestore extends BackupReading {
 
     private int intoCluster() throws BackupException, IOException, InterruptedException {
         try (ClusterAccess access = access()) {
+            if (replace) {
+                requireSchemas(access);
+            }
             readLog(access, guest);
             StateReader reader = new StateReader(access);
             GuestState present = guest == null ? null : reader.read().map(now -> now.state().guests().get(guest)).orElse(null);
@@ -147,6 +153,15 @@ final class BackupRestore extends BackupReading {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** A decision maker of the release before would not list the branch, and its journal would then replay differently. */
+    private void requireSchemas(ClusterAccess access) {
+        OperatorCommand sample = new OperatorCommand("", "", "", Instant.EPOCH, new OperatorCommand.RequestBackup(guest));
+        if (!access.codecs().of(TopicCatalogue.OPERATOR_COMMANDS).carriesAllOf(sample)) {
+            throw Failure.failed("the cluster still uses the previous release's schemas. When all nodes run this release, run "
+                    + "'./holdfast schemas register' and try again");
+        }
     }
 
     /** Null where this machine has one node only. */

@@ -22,21 +22,25 @@ public final class Replacement {
     private final String guest;
     private final StagedVolume staged;
     private final Path order;
+    /** The epoch of the last order that was carried out. */
+    private final Path done;
 
     /** The arguments are those of {@link StagedVolume#of}. */
     public Replacement(Path volumes, Optional<String> dataset, String guest) {
         this.guest = guest;
         this.staged = StagedVolume.of(volumes, dataset, guest);
         this.order = StagedVolume.place(volumes).resolve(guest + ".replaces");
+        this.done = order.resolveSibling(guest + ".replaced");
     }
 
     /** Gives the order. It is void for a live volume that was promoted after that epoch: the guest has been elsewhere since. */
     public void order(long epoch) throws IOException {
-        Path next = order.resolveSibling(order.getFileName() + ".next");
-        Files.writeString(next, Long.toString(epoch));
-        sync(next);
-        Files.move(next, order, StandardCopyOption.ATOMIC_MOVE);
-        sync(order.getParent());
+        write(order, epoch);
+    }
+
+    /** Whether the volume was replaced after that epoch. Then a copy of that epoch is older, whatever the snapshots here say. */
+    public boolean cameAfter(long epoch) throws IOException {
+        return read(done).filter(ordered -> ordered >= epoch).isPresent();
     }
 
     public void withdraw() throws IOException {
@@ -47,16 +51,13 @@ public final class Replacement {
 
     /** Does what was ordered, if anything. It can run again after a cut at any step. The guest must not run. */
     public void carryOut(VolumeDriver driver) throws IOException {
-        long epoch;
-        try {
-            epoch = Long.parseLong(Files.readString(order).strip());
-        } catch (NoSuchFileException none) {
+        Long epoch = read(order).orElse(null);
+        if (epoch == null) {
             return;
-        } catch (NumberFormatException damaged) {
-            throw new IOException(order + " is damaged. Run 'backup restore --replace' again", damaged);
         }
         boolean isVoid = driver.origin(guest).filter(origin -> origin.epoch() > epoch).isPresent();
         if (!isVoid && staged.stage() == StagedVolume.Stage.WHOLE) {
+            write(done, epoch);
             exchange(driver);
         }
         if (driver.hasLive(guest)) {
@@ -80,6 +81,23 @@ public final class Replacement {
     /** ZFS keeps snapshots in the dataset, and does not destroy it then, even if it is empty. */
     private boolean hasSnapshotsInside() throws IOException {
         return staged instanceof StagedDataset dataset && dataset.liveHasSnapshots();
+    }
+
+    private static Optional<Long> read(Path file) throws IOException {
+        try {
+            return Optional.of(Long.parseLong(Files.readString(file).strip()));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (NumberFormatException damaged) {
+            throw new IOException(file + " is damaged. Delete it, and run 'backup restore --replace' again", damaged);
+        }
+    }
+
+    private static void write(Path file, long epoch) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".next");
+        sync(Files.writeString(next, Long.toString(epoch)));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        sync(file.getParent());
     }
 
     private static void sync(Path path) throws IOException {

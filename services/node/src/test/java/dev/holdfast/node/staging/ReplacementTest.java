@@ -68,6 +68,7 @@ class ReplacementTest {
 
         assertThat(row()).hasContent("present!");
         assertThat(driver.asides(GUEST)).isEmpty();
+        assertThat(replacement.cameAfter(1)).isFalse();
     }
 
     @Test
@@ -138,6 +139,8 @@ class ReplacementTest {
         replacement.carryOut(driver);
 
         assertThat(row()).hasContent("restored");
+        assertThat(replacement.cameAfter(1)).isTrue();
+        assertThat(replacement.cameAfter(2)).isFalse();
         assertThat(driver.whyUnusable(GUEST)).isEmpty();
         assertThat(staged.stage()).isEqualTo(StagedVolume.Stage.NOTHING);
         assertThat(staged.isNew(driver.livePath(GUEST))).isFalse();
