@@ -42,8 +42,10 @@ final class BackupReports {
             case BackupReport.BackupUnderWay underWay ->
                 turn.observe(state -> BackupObservation.underWay(state, name, bounded(underWay.progress())));
             case BackupReport.BackupMade made when makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, made));
-            case BackupReport.BackupFailed failed when makes ->
-                turn.decide(Rule.OWN_REPORT, failed(name, order, failed.failure().kind(), failed.failure().reason(), failed.failure().at()));
+            case BackupReport.BackupFailed failed when makes -> {
+                BackupFailure failure = failed.failure();
+                turn.decide(Rule.OWN_REPORT, failed(name, order, failure.kind(), failure.reason(), failure.at()));
+            }
             case BackupReport.BackupProven proven when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, proven.proof(), true));
             case BackupReport.ProofFailed failed when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, failed.proof(), false));
             default -> {}

@@ -87,7 +87,7 @@ class SchemaGateTest {
     }
 
     private static Consumed record(Topic topic, String key, Record body) {
-        return new Consumed(
-                new Position(topic.name(), 3), Instant.EPOCH, key.getBytes(StandardCharsets.UTF_8), NEWEST.of(topic).encode(body), Map.of());
+        byte[] value = NEWEST.of(topic).encode(body);
+        return new Consumed(new Position(topic.name(), 3), Instant.EPOCH, key.getBytes(StandardCharsets.UTF_8), value, Map.of());
     }
 }
