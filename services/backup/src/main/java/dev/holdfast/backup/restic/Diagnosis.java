@@ -109,7 +109,8 @@ final class Diagnosis {
             return Optional.of(trouble.cannotStore());
         }
         if (has(line, "\\(403\\)")) {
-            return Optional.of(trouble.forbidden());
+            // A full disk may leave a part of the file. An append-only server then refuses the next try, as it would overwrite that.
+            return Optional.of(says("Save\\(.*\\(50[07]\\)") ? trouble.cannotStore() : trouble.forbidden());
         }
         if (has(line, "repository does not exist|unable to open config file.*(does not exist|no such file)")) {
             return Optional.of(trouble.noRepository(repository));

@@ -126,6 +126,17 @@ class ResticProcessTest {
     }
 
     @Test
+    void aFullServerThatRefusesTheSecondTryIsReportedAsFull() throws Exception {
+        Repository repository = repository("""
+                echo 'Save(<data/0a1b>) returned error, retrying after 1s: server response unexpected: Internal Server Error (500)' >&2
+                echo 'Save(<data/0a1b>) returned error, retrying after 2s: server response unexpected: Forbidden (403)' >&2
+                exit 1
+                """, Duration.ofMinutes(1));
+
+        assertThatThrownBy(() -> repository.backup(temp, List.of("."), Progress.NONE)).hasMessageContaining("because it is full");
+    }
+
+    @Test
     void aMissingResticIsNamed() {
         RunOptions missing = new RunOptions(temp + "/restic", Duration.ZERO, Duration.ZERO, Duration.ZERO, true);
 
