@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
             BackupNow.class,
             BackupProve.class,
             // .
-            // list, proofs
+            BackupList.class, BackupProofs.class,
             // .
             BackupRestore.class, BackupLs.class, BackupGet.class,
             // .

@@ -88,6 +88,7 @@ final class Examination {
                     LOG_WITHIN.toNanos() - (System.nanoTime() - begun), TimeUnit.NANOSECONDS);
             checks.add(read.decisions(deciders(reached)));
             checks.addAll(read.checks());
+            checks.addAll(BackupChecks.onThisMachine(read.state(), config.nodes(), new ClusterFolder(data)));
             checks.addAll(AlertChecks.of(read.state().attention(), ReceiversFile.onThisMachine(config, new ClusterFolder(data))));
         } catch (TimeoutException tooLong) {
             checks.add(noAnswer("no answer within " + LOG_WITHIN.toSeconds() + " s"));

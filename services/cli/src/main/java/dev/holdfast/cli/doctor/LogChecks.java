@@ -16,8 +16,12 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.backup.BackupLines;
+import dev.holdfast.view.backup.GuestBackups;
+import dev.holdfast.view.backup.TargetRoom;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,6 +77,16 @@ final class LogChecks {
             copies(guest).ifPresent(checks::add);
             machine(guest).ifPresent(checks::add);
         }
+        checks.addAll(backups());
+        return checks;
+    }
+
+    private List<Check> backups() {
+        List<GuestBackups> guests = new BackupLines(state, Instant.now()).guests();
+        List<Check> checks = new ArrayList<>();
+        guests.forEach(guest -> checks.add(judged(Area.BACKUP, "backup", guest.guest(), guest.summary(),
+                "a backup every " + DurationText.of(guest.policy().every()) + ", and no failed proof")));
+        TargetRoom.of(guests).forEach(room -> checks.add(BackupChecks.room(room)));
         return checks;
     }
 

@@ -16,6 +16,7 @@ import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
@@ -53,8 +54,9 @@ import picocli.CommandLine.Option;
             "  RPO          the smallest lag in the guest's current run: the data lost if its node fails now",
             "  LAST OUTAGE  how long the guest did not answer, in real time, and what was lost",
             "  POOL         the state of the node's ZFS pool, and how much of it is used",
+            "  BACKUP       the age of the data in the newest backup, and when a test restore last passed",
             "",
-            "Ages come from the log, not from this machine's clock.",
+            "Ages come from the log. Only those of backups use this machine's clock.",
             "For monitoring, use --short. It exits with 0 if all is well, 1 if there is a problem, and 3 if the cluster does not answer.",
         },
         footerHeading = "%nExamples:%n",
@@ -100,7 +102,7 @@ public final class StatusCommand extends Verb implements TopCommand {
         try (ClusterAccess access = access()) {
             Overview overview = OverviewReader.read(access, !isShort)
                     .reporting(Stream.concat(found(disks).stream(), certificates.join().stream()).toList());
-            return show(config.name(), overview, ClusterLines.when(overview), notices.join());
+            return show(config.name(), overview, ClusterLines.when(overview), Instant.now(), notices.join());
         } catch (Failure failure) {
             if (failure.exitCode() != ExitCode.NO_ANSWER) {
                 throw failure;
@@ -133,7 +135,8 @@ public final class StatusCommand extends Verb implements TopCommand {
             PastOverview past = PastOverview.at(
                     moment.equals(Instant.MAX) ? source.past() : source.past(moment), moment);
             screen().progress("As of " + past.at() + ", journal entry " + past.entry());
-            return show(source.cluster(), past.overview(), past.at().toString(), List.of());
+            Instant then = moment.equals(Instant.MAX) ? past.at() : moment;
+            return show(source.cluster(), past.overview(), past.at().toString(), then, List.of());
         } catch (Past.BrokenJournal broken) {
             throw Failure.failed(broken.getMessage(), broken);
         }
@@ -151,17 +154,20 @@ public final class StatusCommand extends Verb implements TopCommand {
         return node.name() + (node.isOn() ? " on" : " off");
     }
 
-    private int show(String name, Overview overview, String when, List<Notice> notices) {
+    private int show(String name, Overview overview, String when, Instant now, List<Notice> notices) {
+        BackupLines backups = new BackupLines(overview.state(), now);
         if (isShort) {
             ClusterHealth health = overview.health();
-            screen().result(PlainText.line(health.headline()), ClusterLines.fields(name, overview));
+            screen().result(PlainText.line(backups.after(health.headline())), backups.withSummary(ClusterLines.fields(name, overview)));
             return health.isWell() ? ExitCode.OK : ExitCode.FAILED;
         }
         if (screen().isJson()) {
-            screen().line(Json.line(Fields.of("cluster", ClusterLines.fields(name, overview))
+            screen().line(Json.line(backups.withTargets(Fields.of("cluster", backups.withSummary(ClusterLines.fields(name, overview)))
                     .and("notices", notices.stream().map(Notice::fields).toList())
                     .and("nodes", overview.nodes().stream().map(node -> NodeLines.fields(overview, node)).toList())
-                    .and("guests", overview.guests().stream().map(guest -> GuestLines.fields(overview, guest)).toList())));
+                    .and("guests", overview.guests().stream()
+                            .map(guest -> backups.withGuest(GuestLines.fields(overview, guest), guest))
+                            .toList()))));
             return ExitCode.OK;
         }
         int width = Paragraph.width();
@@ -176,6 +182,16 @@ public final class StatusCommand extends Verb implements TopCommand {
         } else {
             screen().list(GuestLines.listing(overview), overview.guests());
         }
+        if (!backups.guests().isEmpty()) {
+            showBackups(backups, width);
+        }
         return ExitCode.OK;
+    }
+
+    private void showBackups(BackupLines backups, int width) {
+        screen().line("");
+        screen().list(BackupLines.LISTING, backups.guests());
+        screen().line("");
+        backups.targets().stream().flatMap(line -> Paragraph.lines(Wording.here(line), width, 4).stream()).forEach(screen()::line);
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.view.output.Fields;
+import java.time.Instant;
 
 /** Backups and proofs for programs. Free text is masked. */
 public final class BackupFields {
@@ -64,6 +65,12 @@ public final class BackupFields {
                                 .and("at", filed.what().at())
                                 .and("decision", filed.decision()))
                         .toList());
+    }
+
+    /** A line of {@code backup list -o json} for a snapshot that only the target lists. Whoever made it chose its times. */
+    public static Fields unknown(String guest, String target, String id, Instant dataAt, Instant at) {
+        return Fields.of("guest", guest).and("target", target).and("id", id).and("dataAt", dataAt).and("at", at)
+                .and("onLog", false).and("atTarget", true);
     }
 
     static Fields keep(BackupKeep keep) {

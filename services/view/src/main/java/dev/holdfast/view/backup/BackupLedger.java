@@ -1,5 +1,6 @@
 package dev.holdfast.view.backup;
 
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.Proof;
@@ -7,20 +8,27 @@ import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Occurrence;
 import dev.holdfast.view.read.TopicTail;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The backups, failed backups and proofs that {@code cluster.events} knows. For one thread. */
@@ -29,11 +37,23 @@ public final class BackupLedger {
     /** So many backups, failures and proofs are held together: about 60 MiB. */
     public static final int MOST = 150_000;
 
+    /** The secrets of so many specifications are masked. */
+    private static final int MOST_DECLARATIONS = 1_000;
+
     private final Filter filter;
     private final int most;
+    private final Deque<Decision> declarations = new ArrayDeque<>();
+    private final SortedSet<String> declared = new TreeSet<>();
     private final SortedMap<String, Account> accounts = new TreeMap<>();
     private final Map<String, String> names = new HashMap<>();
     private int held;
+    private Instant clusterBegan;
+
+    /** In a reading by parts: the first name that belongs to this part; null in a whole reading. */
+    private final String floor;
+
+    /** The first name that is left to the next part; null if none is. */
+    private String ceiling;
 
     /**
      * What is wanted. Times are those at which the log took a decision.
@@ -90,16 +110,18 @@ public final class BackupLedger {
         private final List<Filed<Proof>> proofs = new ArrayList<>();
         private final List<Filed<BackupFailure>> failures = new ArrayList<>();
         private BackupPolicy policy;
+        private Instant ended;
     }
 
     /** An empty one, to be told of decisions. */
     public BackupLedger(Filter filter) {
-        this(filter, MOST);
+        this(filter, MOST, null);
     }
 
-    BackupLedger(Filter filter, int most) {
+    BackupLedger(Filter filter, int most, String floor) {
         this.filter = filter;
         this.most = most;
+        this.floor = floor;
     }
 
     /**
@@ -109,14 +131,42 @@ public final class BackupLedger {
      */
     public static BackupLedger read(ClusterAccess access, Filter filter) {
         BackupLedger ledger = new BackupLedger(filter);
-        try (TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS).fromTime(filter.from())) {
-            tail.readToEnd(received -> {
+        ledger.fill(access);
+        return ledger;
+    }
+
+    /**
+     * As {@link #read}, for any number of guests: each part holds the next guests by name, as many as fit, and takes one reading.
+     *
+     * @throws Failure if the log does not answer, or one guest has more than {@link #MOST} records
+     */
+    public static void inParts(ClusterAccess access, Filter filter, Consumer<BackupLedger> each) {
+        inParts(filter, MOST, part -> part.fill(access), each);
+    }
+
+    static void inParts(Filter filter, int most, Consumer<BackupLedger> fill, Consumer<BackupLedger> each) {
+        String next = "";
+        while (next != null) {
+            BackupLedger part = new BackupLedger(filter, most, next);
+            fill.accept(part);
+            each.accept(part);
+            next = part.ceiling;
+        }
+    }
+
+    private void fill(ClusterAccess access) {
+        try (TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS)) {
+            tail.onlyKeys(key -> covers(key) || key.equals(Finding.CLUSTER)).fromTime(filter.from()).readToEnd(received -> {
                 if (Occurrence.of(received).orElse(null) instanceof Occurrence.Decided decided) {
-                    ledger.see(decided.decision(), decided.at());
+                    see(decided.decision(), decided.at());
                 }
             });
         }
-        return ledger;
+    }
+
+    /** Whether this ledger would hold that guest's records. */
+    public boolean covers(String guest) {
+        return filter.wants(guest) && (floor == null || guest.compareTo(floor) >= 0) && (ceiling == null || guest.compareTo(ceiling) < 0);
     }
 
     /** To be told of each decision, the oldest first. */
@@ -125,17 +175,62 @@ public final class BackupLedger {
             return;
         }
         long number = decision.sequence();
-        switch ((Object) decision.event()) {
-            case BackupEvent.BackupFiled filed when filter.wants(filed.guest()) ->
-                add(account(filed.guest()).backups, new Filed<>(name(filed.guest()), number, at, slim(filed.backup())));
-            case BackupEvent.ProofFiled filed when filter.wants(filed.guest()) ->
-                add(account(filed.guest()).proofs, new Filed<>(name(filed.guest()), number, at, filed.proof()));
-            case BackupEvent.BackupFailureFiled filed when filter.wants(filed.guest()) ->
-                add(account(filed.guest()).failures, new Filed<>(name(filed.guest()), number, at, filed.failure()));
-            case GuestEvent.GuestDeclared declared when filter.wants(declared.guest()) && declared.spec().backup() != null ->
-                account(declared.guest()).policy = declared.spec().backup();
+        if (number == 1) {
+            clusterBegan = at;
+        }
+        String guest = decision.event().entity();
+        if (!covers(guest)) {
+            return;
+        }
+        switch (decision.event()) {
+            case BackupEvent.BackupFiled filed -> add(account(guest).backups, new Filed<>(name(guest), number, at, slim(filed.backup())));
+            case BackupEvent.ProofFiled filed -> add(account(guest).proofs, new Filed<>(name(guest), number, at, filed.proof()));
+            case BackupEvent.BackupFailureFiled filed ->
+                add(account(guest).failures, new Filed<>(name(guest), number, at, filed.failure()));
+            case GuestEvent.GuestDeclared declaration -> {
+                remember(decision);
+                given(guest, declaration.spec().backup(), at);
+            }
+            case GuestEvent.GuestRemoved _ -> given(guest, null, at);
             default -> { }
         }
+    }
+
+    private void remember(Decision declaration) {
+        declarations.addLast(declaration);
+        if (declarations.size() > MOST_DECLARATIONS) {
+            declarations.removeFirst();
+        }
+    }
+
+    private void given(String guest, BackupPolicy policy, Instant at) {
+        declared.add(guest);
+        if (policy != null) {
+            account(guest).policy = policy;
+            account(guest).ended = null;
+        } else if (accounts.containsKey(guest) && account(guest).ended == null) {
+            account(guest).ended = at;
+        }
+    }
+
+    /** Guests that were declared, changed or removed in the period, with or without {@code backup:}. */
+    Set<String> declared() {
+        return Set.copyOf(declared);
+    }
+
+    /** When the guest was removed or lost its {@code backup:}, if that was in the period and for good. */
+    Optional<Instant> ended(String guest) {
+        return Optional.ofNullable(known(guest).ended);
+    }
+
+    /** Empty unless the cluster was created in the period. */
+    Optional<Instant> clusterBegan() {
+        return Optional.ofNullable(clusterBegan);
+    }
+
+    /** Those secrets, with those of the present guests and of the specifications that were read. */
+    public Secrets secrets(Secrets known, ClusterState state) {
+        return known.with(List.copyOf(declarations), state);
     }
 
     public Filter filter() {
@@ -181,11 +276,16 @@ public final class BackupLedger {
     }
 
     private <T> void add(List<T> list, T result) {
-        if (held == most) {
-            throw Failure.failed("the log has more than " + most + " backups and proofs for this. Name one guest, or a shorter period");
-        }
-        held++;
         list.add(result);
+        held++;
+        while (held > most) {
+            if (floor == null || accounts.size() == 1) {
+                throw Failure.failed("the log has more than " + most + " backups and proofs for this. Name a guest or a shorter period");
+            }
+            ceiling = accounts.lastKey();
+            Account left = accounts.remove(ceiling);
+            held -= left.backups.size() + left.proofs.size() + left.failures.size();
+        }
     }
 
     private Backup slim(Backup backup) {

@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BinaryOperator;
 
 /** Backups and proofs for people. Free text is masked and has no control characters. */
 public final class BackupText {
@@ -37,21 +38,35 @@ public final class BackupText {
 
     /** A receipt: the verdict, then a line for each fact that is known. */
     public static List<String> receipt(String guest, Proof proof) {
+        return receipt(guest, proof, "  %-13s %s"::formatted);
+    }
+
+    /** The same receipt for a page, where blanks do not line up. */
+    public static List<String> sentences(String guest, Proof proof) {
+        return receipt(guest, proof, (name, value) -> Character.toUpperCase(name.charAt(0)) + name.substring(1) + ": " + value);
+    }
+
+    private static List<String> receipt(String guest, Proof proof, BinaryOperator<String> fact) {
         List<String> lines = new ArrayList<>(List.of(headline(guest, proof)));
-        lines.add(fact("ended", time(proof.at()) + " on node " + proof.node()));
+        lines.add(fact.apply("ended", time(proof.at()) + " on node " + proof.node()));
         if (proof.dataAt() != null) {
-            lines.add(fact("data of", time(proof.dataAt()) + " (" + age(proof.dataAt(), proof.at()) + " old)"));
+            lines.add(fact.apply("data of", time(proof.dataAt()) + " (" + age(proof.dataAt(), proof.at()) + " old)"));
         }
         if (proof.restoreTook() != null) {
-            lines.add(fact("restore", Size.of(proof.bytes()) + " from " + proof.target() + " in " + Span.of(proof.restoreTook())));
+            lines.add(fact.apply("restore", Size.of(proof.bytes()) + " from " + proof.target() + " in " + Span.of(proof.restoreTook())));
         }
         if (proof.answerTook() != null) {
-            lines.add(fact("first answer", Span.of(proof.answerTook()) + " after the start"));
+            lines.add(fact.apply("first answer", Span.of(proof.answerTook()) + " after the start"));
         }
         if (!proof.detail().isBlank()) {
-            lines.add(fact(proof.verdict() == Proof.Verdict.PROVEN ? "probe" : "because", free(proof.detail())));
+            lines.add(fact.apply(proof.verdict() == Proof.Verdict.PROVEN ? "probe" : "because", free(reason(proof))));
         }
         return lines;
+    }
+
+    /** The detail, for a place that already says "because". */
+    static String reason(Proof proof) {
+        return proof.detail().replaceFirst("^because ", "");
     }
 
     private static String headline(String guest, Proof proof) {
@@ -61,10 +76,6 @@ public final class BackupText {
             case FAILED -> " FAILED its proof.";
             case NOT_PROVEN -> " is not proven: the proof could not be tried to its end.";
         };
-    }
-
-    private static String fact(String name, String value) {
-        return "  %-13s %s".formatted(name, value);
     }
 
     /** {@code passed}, {@code FAILED} or {@code not tried}. */
@@ -108,7 +119,8 @@ public final class BackupText {
         return at == null ? null : TIME.format(at);
     }
 
-    static String count(long number, String thing) {
+    /** {@code 1 file}, {@code 2 files}. */
+    public static String count(long number, String thing) {
         return number + " " + thing + (number == 1 ? "" : "s");
     }
 

@@ -4,6 +4,7 @@ import dev.holdfast.encoding.Received;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.view.Failure;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -36,6 +38,7 @@ public final class TopicTail implements AutoCloseable {
     private final RecordDecoder decoder;
     private final List<TopicPartition> partitions;
     private final Supplier<MissingVoters> missing;
+    private Predicate<byte[]> keys = _ -> true;
 
     /** @param missing asked when the log does not answer */
     TopicTail(KafkaConsumer<byte[], byte[]> consumer, RecordDecoder decoder, List<Topic> topics,
@@ -45,6 +48,12 @@ public final class TopicTail implements AutoCloseable {
         this.decoder = decoder;
         this.partitions = topics.stream().map(topic -> new TopicPartition(topic.name(), 0)).toList();
         consumer.assign(partitions);
+    }
+
+    /** Records with other keys are passed over without being decoded. */
+    public TopicTail onlyKeys(Predicate<String> wanted) {
+        keys = key -> key != null && wanted.test(new String(key, StandardCharsets.UTF_8));
+        return this;
     }
 
     public TopicTail fromBeginning() {
@@ -131,7 +140,11 @@ public final class TopicTail implements AutoCloseable {
     public List<Received> poll(Duration atMost) {
         return asked(() -> {
             List<Received> received = new ArrayList<>();
-            consumer.poll(atMost).forEach(record -> received.add(decoder.decode(record)));
+            consumer.poll(atMost).forEach(record -> {
+                if (keys.test(record.key())) {
+                    received.add(decoder.decode(record));
+                }
+            });
             return received;
         });
     }
