@@ -14,6 +14,7 @@
       <h2 id="copies-h">Copies</h2>
       $unsafe{screen.html("copy-list")}
     </section>
+      $unsafe{screen.html("backups")}
   </div>
   $unsafe{screen.html("specification")}
 </div>

@@ -5,7 +5,9 @@
 @param Address address
 <tr id="${id}" data-guest="${row.name()}" data-on="${row.node()}" data-tone="${row.state().tone()}">
 <th scope="row"><a href="${address.linkTo("/guest", row.name())}">${row.name()}</a></th>
-<td class="state">@template.page.state(state = row.state())</td>
+<td class="state">@template.page.state(state = row.state())@if(row.backup() != null)
+    <p class="hint backup">@template.page.backupLine(line = row.backup())</p>
+  @endif</td>
 <td class="note">${row.node() == null ? "–" : row.node()}</td>
 <td class="wide">
   @for(GuestRow.Copy copy : row.copies())

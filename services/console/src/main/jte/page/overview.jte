@@ -27,7 +27,8 @@ $unsafe{screen.html("needs")}
     $unsafe{screen.html("alerts")}
   </div>
 </div>
-@template.page.timeline(screen = screen)
+$unsafe{screen.html("targets")}
+  @template.page.timeline(screen = screen)
 <div class="columns">
   @template.page.events(screen = screen)
   $unsafe{screen.html("outages")}

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.JournalPast;
+import dev.holdfast.console.history.ProofRoutes;
 import dev.holdfast.console.http.Endpoint;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Route;
@@ -87,13 +88,14 @@ public final class Console implements AutoCloseable {
             console.closing.push(live::close);
             JournalPast past = JournalPast.open(first, reading, live);
             console.closing.push(past::close);
+            ProofRoutes proofs = ProofRoutes.open(first, reading, past, live);
             Acts acts = new Acts(first, live);
             Pages pages = new Pages(first, live, past, acts);
             console.serve(
                     first.name(),
                     first.clusterId(),
                     accounts,
-                    Stream.of(pages.routes(), past.routes(), acts.routes())
+                    Stream.of(pages.routes(), past.routes(), proofs.routes(), acts.routes())
                             .flatMap(List::stream)
                             .toList());
         });

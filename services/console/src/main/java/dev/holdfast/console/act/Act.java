@@ -14,6 +14,8 @@ enum Act {
     CLEAR("Clear the error", Kind.GUEST),
     RESUME("Resume replication", Kind.GUEST),
     ACCEPT_LOSS("Accept the loss", Kind.GUEST),
+    BACK_UP("Back up now", Kind.GUEST),
+    PROVE("Prove now", Kind.GUEST),
     MAINTENANCE_ON("Begin maintenance", Kind.NODE),
     MAINTENANCE_OFF("End maintenance", Kind.NODE),
     CONFIRM_OFF("The node is off", Kind.NODE),
@@ -59,7 +61,7 @@ enum Act {
 
     boolean needsReason() {
         return switch (this) {
-            case CLAIM, RELEASE, TAKE_OVER, TEST_ALERT -> false;
+            case CLAIM, RELEASE, TAKE_OVER, TEST_ALERT, BACK_UP, PROVE -> false;
             default -> true;
         };
     }

@@ -63,6 +63,10 @@ public final class Acts {
                         Act.TAKE_OVER));
     }
 
+    public List<Button> forBackups(Reading reading, Visitor visitor, String guest) {
+        return buttons(reading, visitor, Subject.guest(guest), Stream.of(Act.BACK_UP, Act.PROVE));
+    }
+
     public List<Button> forNode(Reading reading, Visitor visitor, String node) {
         return buttons(
                 reading,
@@ -76,8 +80,9 @@ public final class Acts {
         Stream<Act> remedies = switch (finding.area()) {
             case GUEST -> Stream.of(Act.CLEAR, Act.ACCEPT_LOSS);
             case COPIES -> Stream.of(Act.RESUME);
+            case BACKUP -> Stream.of(Act.BACK_UP, Act.PROVE);
             case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
-            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, BACKUP -> Stream.empty();
+            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK -> Stream.empty();
         };
         return buttons(
                 reading,

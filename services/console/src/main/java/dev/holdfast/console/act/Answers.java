@@ -73,6 +73,10 @@ final class Answers {
     }
 
     private Optional<AnswerPage> fromTheLog() {
+        Optional<AnswerPage> ofBackup = reading.overview() == null ? Optional.empty() : new BackupAnswers(intent, id, reading).known();
+        if (ofBackup.isPresent()) {
+            return ofBackup;
+        }
         if (isAnswered()) {
             return Optional.of(new AnswerPage(
                     "Answered earlier",
@@ -115,9 +119,11 @@ final class Answers {
             return new AnswerPage(
                     "Refused", "bad", List.of(quoted(answer), "Nothing was changed."), false, intent.question(null));
         }
-        return intent.act() == Act.TEST_ALERT
-                ? testAlert(answer)
-                : new AnswerPage("Accepted", "ok", List.of(quoted(answer)), false, "");
+        return switch (intent.act()) {
+            case TEST_ALERT -> testAlert(answer);
+            case BACK_UP, PROVE -> new BackupAnswers(intent, id, reading).page();
+            default -> new AnswerPage("Accepted", "ok", List.of(quoted(answer)), false, "");
+        };
     }
 
     private AnswerPage testAlert(Operator.Answer answer) {

@@ -131,6 +131,8 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
             case CLEAR -> new OperatorCommand.ClearGuest(name);
             case RESUME -> new OperatorCommand.ResumeReplication(name);
             case ACCEPT_LOSS -> new OperatorCommand.AcceptLoss(name);
+            case BACK_UP -> new OperatorCommand.RequestBackup(name);
+            case PROVE -> new OperatorCommand.RequestProof(name, null);
             case MAINTENANCE_ON -> new OperatorCommand.BeginMaintenance(name);
             case MAINTENANCE_OFF -> new OperatorCommand.EndMaintenance(name);
             case CONFIRM_OFF -> new OperatorCommand.ConfirmOff(name);

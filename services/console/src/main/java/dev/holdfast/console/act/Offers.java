@@ -46,7 +46,7 @@ final class Offers {
         Attention attention = state.attention();
         Optional<String> onIt = attention.claim(intent.subject()).map(claim -> Claim.personOf(claim.who()));
         return switch (intent.act()) {
-            case START, STOP, SWITCH_OVER, CLEAR, RESUME, ACCEPT_LOSS -> {
+            case START, STOP, SWITCH_OVER, CLEAR, RESUME, ACCEPT_LOSS, BACK_UP, PROVE -> {
                 GuestState guest = state.guests().get(intent.name());
                 yield !guest.removing() && fits(intent.act(), guest);
             }
@@ -68,6 +68,8 @@ final class Offers {
             case SWITCH_OVER -> guest.isWanted() && guest.phase() instanceof GuestPhase.Running && guest.move() == null;
             case CLEAR -> inError;
             case RESUME -> guest.replication().isPaused();
+            case BACK_UP -> guest.spec().backup() != null && guest.backupsOrNone().request() == null;
+            case PROVE -> fits(Act.BACK_UP, guest) && guest.backupsOrNone().newest().isPresent();
             case ACCEPT_LOSS ->
                 guest.isWanted()
                         && guest.waiting() != null

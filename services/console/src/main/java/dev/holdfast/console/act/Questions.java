@@ -34,6 +34,8 @@ final class Questions {
             case CLEAR -> new GuestQuestions(state, name).clear();
             case RESUME -> new GuestQuestions(state, name).resume();
             case ACCEPT_LOSS -> new GuestQuestions(state, name).acceptLoss();
+            case BACK_UP -> new BackupQuestions(reading, name).backUp();
+            case PROVE -> new BackupQuestions(reading, name).prove();
             case MAINTENANCE_ON -> new NodeQuestions(overview, name).beginMaintenance();
             case MAINTENANCE_OFF -> new NodeQuestions(overview, name).endMaintenance();
             case CONFIRM_OFF -> new NodeQuestions(overview, name).confirmOff();

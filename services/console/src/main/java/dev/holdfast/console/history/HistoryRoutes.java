@@ -31,9 +31,7 @@ final class HistoryRoutes {
 
     static final int OUTAGES_ON_A_PAGE = 20;
 
-    /** A receipt may use its own style and nothing else. */
-    private static final String RECEIPT_POLICY = "default-src 'none'; style-src 'sha256-" + sha256(ReceiptPage.style())
-            + "'; img-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
+    private static final String RECEIPT_POLICY = policyFor(ReceiptPage.style());
 
     private final String cluster;
     private final JournalPast past;
@@ -150,6 +148,12 @@ final class HistoryRoutes {
 
     private static Response html(String template, Map<String, Object> parameters) {
         return Response.html(Templates.render(template, parameters));
+    }
+
+    /** A page that is a file of its own may use its own style and nothing else. */
+    static String policyFor(String style) {
+        return "default-src 'none'; style-src 'sha256-" + sha256(style)
+                + "'; img-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
     }
 
     private static String sha256(String text) {

@@ -83,6 +83,11 @@ public final class JournalPast implements Past, AutoCloseable {
         return new HistoryRoutes(cluster, this).routes();
     }
 
+    /** Waits for its turn with other long readings. */
+    <T> T inTurn(Supplier<T> reading) {
+        return queue.ask(reading);
+    }
+
     /** Waits for its turn and asks the journal. */
     <T> T ask(Function<JournalSource, T> question) {
         return queue.ask(() -> read(question));

@@ -19,6 +19,10 @@ record Buttons(Acts acts, Situation situation, Visitor visitor) {
         return offered(reading -> acts.forGuest(reading, visitor, guest));
     }
 
+    List<Button> forBackups(String guest) {
+        return offered(reading -> acts.forBackups(reading, visitor, guest));
+    }
+
     List<Button> forNode(String node) {
         return offered(reading -> acts.forNode(reading, visitor, node));
     }

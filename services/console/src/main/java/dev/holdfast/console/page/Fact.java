@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
@@ -30,6 +31,7 @@ public record Fact(String name, String value) {
                         "copied",
                         "every " + DurationText.of(copies.interval())
                                 + (copies.hook() == null ? "" : ", with a freeze hook")),
+                new Fact("backup", backup(spec.backup())),
                 new Fact("may lose", spec.maxDataLoss() == null ? "no limit" : DurationText.of(spec.maxDataLoss())),
                 new Fact(
                         "allowed on",
@@ -58,6 +60,13 @@ public record Fact(String name, String value) {
                 new Fact(
                         "pool",
                         node.poolVerdict() == null ? "" : node.poolVerdict().says()));
+    }
+
+    private static String backup(BackupPolicy policy) {
+        return policy == null
+                ? ""
+                : "to " + policy.to() + " every " + DurationText.of(policy.every())
+                        + (policy.prove() == null ? ", proofs are off" : ", a proof every " + DurationText.of(policy.prove()));
     }
 
     private static String word(Enum<?> value) {

@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param copyTrouble late or paused; empty if neither
  * @param loss what the loss of its node would cost now; null if it does not run, or has no copy of this run
  * @param lastOutage empty if there is none among the newest events
+ * @param backup null if it has no {@code backup:}
  */
 public record GuestRow(
         String name,
@@ -27,7 +28,8 @@ public record GuestRow(
         List<Copy> copies,
         String copyTrouble,
         Duration loss,
-        String lastOutage) {
+        String lastOutage,
+        BackupLine backup) {
 
     /**
      * The newest snapshot on another node.
@@ -58,7 +60,8 @@ public record GuestRow(
                 outage == null
                         ? ""
                         : Times.age(Objects.requireNonNullElse(
-                                outage.silent(), outage.recovered().outage())));
+                                outage.silent(), outage.recovered().outage())),
+                situation.backups().of(guest.name()).map(backups -> BackupLine.of(backups, situation)).orElse(null));
     }
 
     /** Only its own node probes a guest, and a silent node reports nothing. */

@@ -21,12 +21,12 @@ record Need(List<Finding> findings) {
     private static final int MANY = 3;
 
     /** A finding first says what is wrong in three words or more, and then why. */
-    private static final Pattern WHAT_AND_WHY = Pattern.compile("(\\S+ \\S+ .+?)[:;] (.*)");
+    private static final Pattern WHAT_AND_WHY = Pattern.compile("(\\S+ \\S+ .+?)(?:[:;] | (?=\\(on \\S+: ))(.*)");
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d+ (?:s|m|h|copies)\\b");
-    private static final Pattern VERB = Pattern.compile("(?<=guests |and |, )(is|has|waits|runs|does)\\b");
+    private static final Pattern VERB = Pattern.compile("(?<=guests |and |, )(is|was|has|waits|runs|does)\\b");
     private static final Map<String, String> PLURALS =
-            Map.of("is", "are", "has", "have", "waits", "wait", "runs", "run", "does", "do");
+            Map.of("is", "are", "was", "were", "has", "have", "waits", "wait", "runs", "run", "does", "do");
 
     /** In the order of the findings. */
     static List<Need> of(List<Finding> findings) {
@@ -46,7 +46,9 @@ record Need(List<Finding> findings) {
     }
 
     static boolean isAboutGuest(Finding finding) {
-        return finding.area() == Finding.Area.GUEST || finding.area() == Finding.Area.COPIES;
+        return finding.area() == Finding.Area.GUEST
+                || finding.area() == Finding.Area.COPIES
+                || finding.area() == Finding.Area.BACKUP;
     }
 
     static Subject subject(Finding finding) {

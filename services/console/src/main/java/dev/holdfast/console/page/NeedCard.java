@@ -33,7 +33,7 @@ public record NeedCard(
 
     private static final Pattern QUOTED = Pattern.compile("(?<!\\w)'([^']+)'(?!\\w)");
     private static final Pattern OWN_COMMAND =
-            Pattern.compile("^(?=(?:alerts|doctor|events|fence|guest|node|replicas|replicate|status|why)\\b)");
+            Pattern.compile("^(?=(?:alerts|backup|doctor|events|fence|guest|node|replicas|replicate|status|why)\\b)");
 
     static NeedCard of(String id, Need need, Situation situation, Buttons buttons) {
         Finding first = need.first();

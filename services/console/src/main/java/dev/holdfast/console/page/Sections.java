@@ -7,6 +7,8 @@ import dev.holdfast.console.http.Templates;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.backup.BackupLines;
+import dev.holdfast.view.backup.TargetRoom;
 import dev.holdfast.view.overview.CopyLine;
 import dev.holdfast.view.read.Occurrence;
 import java.util.ArrayList;
@@ -41,9 +43,9 @@ final class Sections {
     Screen screen(Moment moment) {
         List<Part> parts = new ArrayList<>(
                 switch (address.path()) {
-                    case "/" -> List.of(needs(), guests(), nodes(), alerts(), events(NEWEST_EVENTS), outages());
+                    case "/" -> List.of(needs(), guests(), nodes(), targets(), alerts(), events(NEWEST_EVENTS), outages());
                     case "/guest" ->
-                        List.of(guest(), needs(), specification(), copies(), events(NEWEST_EVENTS), outages());
+                        List.of(guest(), needs(), specification(), copies(), backups(), events(NEWEST_EVENTS), outages());
                     case "/node" -> List.of(node(), needs(), guests(), events(NEWEST_EVENTS));
                     case "/guests" -> List.of(guests());
                     case "/copies" -> List.of(copies());
@@ -119,6 +121,27 @@ final class Sections {
 
     private Part outages() {
         return part("outages", "outages", "outages", past.outages(address.scope()));
+    }
+
+    private Part targets() {
+        BackupLines backups = situation.backups();
+        return part("targets", "targets", "summary", backups.summary(), "rooms", TargetRoom.of(backups.guests()))
+                .withAgesInText();
+    }
+
+    private Part backups() {
+        return situation
+                .backups()
+                .of(address.name())
+                .map(backups -> part(
+                                "backups",
+                                "backups",
+                                "panel",
+                                BackupPanel.of(backups, situation),
+                                "buttons",
+                                buttons.forBackups(address.name()))
+                        .withAgesInText())
+                .orElseGet(() -> part("backups", "noBackups"));
     }
 
     private Part alerts() {

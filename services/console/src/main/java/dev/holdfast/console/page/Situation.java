@@ -9,6 +9,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class Situation {
     private final ClusterHealth health;
     private final Map<String, List<Finding>> byGuest;
     private final List<Need> needs;
+    private final BackupLines backups;
 
     private Situation(Reading reading, boolean past) {
         this.reading = reading;
@@ -53,6 +55,7 @@ public final class Situation {
         this.byGuest =
                 health.findings().stream().filter(Need::isAboutGuest).collect(Collectors.groupingBy(Finding::subject));
         this.needs = isRead() ? Need.of(health.findings()) : List.of();
+        this.backups = new BackupLines(overview.state(), reading.at(), reading.secrets());
     }
 
     static Situation of(Reading reading) {
@@ -130,6 +133,10 @@ public final class Situation {
 
     ClusterHealth health() {
         return health;
+    }
+
+    BackupLines backups() {
+        return backups;
     }
 
     List<Need> needs() {

@@ -1,0 +1,1 @@
+<section id="backups" hidden></section>
