@@ -31,7 +31,13 @@
             <td class="n">${row.age()}</td>
             <td class="n wide">${row.size()}</td>
             <td class="n">@if(row.first())<span class="dim">first:</span> @endif<span class="age">${row.added()}</span></td>
-            <td class="n">@if(row.tone().isEmpty())<span class="dim">–</span>@else@template.page.icon(tone = row.tone()) ${row.proof()}@endif</td>
+            <td class="n">
+              @if(row.tone().isEmpty())
+                <span class="dim">–</span>
+              @else
+                @template.page.icon(tone = row.tone()) ${row.proof()}
+              @endif
+            </td>
           </tr>
         @endfor
       </tbody>

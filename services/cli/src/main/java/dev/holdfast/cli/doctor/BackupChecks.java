@@ -25,7 +25,8 @@ final class BackupChecks {
 
     /** Nothing unless a guest has {@code backup:} and a node's folder is here. */
     static List<Check> onThisMachine(ClusterState state, List<String> nodes, ClusterFolder folder) {
-        List<BackupPolicy> policies = state.guests().values().stream().map(guest -> guest.spec().backup()).filter(Objects::nonNull).toList();
+        List<BackupPolicy> policies =
+                state.guests().values().stream().map(guest -> guest.spec().backup()).filter(Objects::nonNull).toList();
         List<NodeFolder> here = nodes.stream().map(folder::node).filter(node -> Files.isDirectory(node.volumes())).toList();
         return of(policies, here, Objects.requireNonNullElse(System.getenv("PATH"), ""));
     }
@@ -78,7 +79,7 @@ final class BackupChecks {
     static Check room(TargetRoom room) {
         String measured = ("target " + room.target() + ": " + room.space() + ". " + room.forecast()).strip().replaceFirst("\\.$", "");
         boolean isShort = room.weeks() != null && room.weeks() < FEW_WEEKS;
-        return Check.note("backup-space", Check.CLUSTER, measured,
-                room.notesNoSpace() ? TargetRoom.REMEDY : isShort ? "run './holdfast backup thin' at the target, or give it more space" : "");
+        String advice = isShort ? "run './holdfast backup thin' at the target, or give it more space" : "";
+        return Check.note("backup-space", Check.CLUSTER, measured, room.notesNoSpace() ? TargetRoom.REMEDY : advice);
     }
 }

@@ -27,7 +27,8 @@ class BackupChecksTest {
     }
 
     private List<Check> checks(Duration prove) {
-        return BackupChecks.of(List.of(new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, prove)), nodes(), folder.toString());
+        BackupPolicy policy = new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, prove);
+        return BackupChecks.of(List.of(policy), nodes(), folder.toString());
     }
 
     @Test

@@ -9,10 +9,12 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
+import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.Fold;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.simulator.scenario.Action;
 import java.time.Duration;
@@ -55,8 +57,13 @@ class BackupActsTest {
         assertThat(text(desk.get(OPERATOR, PROVE))).contains("3f9a1c77, 2.0 KiB", "db itself is not touched");
         Map<String, String> form = desk.form(OPERATOR, PROVE);
         String answer = "/act/answer?do=prove&guest=db&id=" + form.get("id");
-        assertThat(desk.submit(OPERATOR, form)).contains("The proof is under way");
-        BackupOrder order = order();
+        assertThat(desk.submit(OPERATOR, form)).contains("The proof has not begun yet");
+
+        // The order comes with a later heartbeat, and the desk folds none.
+        BackupOrder order = new BackupOrder(
+                desk.state.decisions() + 1, BackupOrder.Kind.PROVE, "c", desk.state.node("c").incarnation(), "vault", ID, null, null,
+                false, form.get("id"));
+        desk.state = Fold.apply(desk.state.withDecision(), new BackupEvent.ProveBackup("db", order));
 
         report(new BackupReport.BackupUnderWay(
                 "db", order.node(), order.incarnation(), order.number(), new BackupProgress("restoring", 1_024, 2_048)));

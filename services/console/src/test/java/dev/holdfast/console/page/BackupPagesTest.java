@@ -52,7 +52,7 @@ class BackupPagesTest {
         String page = site.page("/guest", "name", "shop-db");
 
         assertThat(page).contains("data-need=\"backup\"", "&lt;b&gt;no&lt;/b&gt; to (masked)", "proof FAILED 13 h ago");
-        assertThat(text(page)).contains("failed its test restore Details:", "holdfast backup proofs shop-db");
+        assertThat(text(page)).contains("failed its test restore Details:", "holdfast backup proofs shop-db", "0 B free");
         assertThat(site.page("/guests", "show", "trouble")).contains("row-guest-shop-db").doesNotContain("row-guest-billing");
         assertThat(page + site.everything()).doesNotContain(SampleReadings.SECRET, "<b>no");
     }

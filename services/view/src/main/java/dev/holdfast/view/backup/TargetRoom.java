@@ -1,6 +1,7 @@
 package dev.holdfast.view.backup;
 
 import dev.holdfast.core.backup.Backup;
+import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The space that is left at a target, and how long it lasts if all its guests go on as in their recent backups.
@@ -41,7 +43,7 @@ public record TargetRoom(String target, boolean reached, Long free, Instant free
 
     private static TargetRoom of(String target, List<GuestBackups> guests) {
         List<TargetFacts> facts = guests.stream().map(guest -> guest.backups().target()).filter(Objects::nonNull).toList();
-        Optional<TargetFacts> newest = facts.stream()
+        Optional<TargetFacts> newest = Stream.concat(facts.stream(), guests.stream().flatMap(TargetRoom::foundFull))
                 .filter(each -> each.freeBytes() != null && each.freeAt() != null)
                 .max(Comparator.comparing(TargetFacts::freeAt));
         List<Double> rates = guests.stream().flatMap(guest -> weekly(guest).stream()).toList();
@@ -49,6 +51,13 @@ public record TargetRoom(String target, boolean reached, Long free, Instant free
         return new TargetRoom(
                 target, !facts.isEmpty(), newest.map(TargetFacts::freeBytes).orElse(null), newest.map(TargetFacts::freeAt).orElse(null),
                 weekly, guests.size() - rates.size(), guests.getFirst().now());
+    }
+
+    /** A backup that found the target full outdates what was noted before it. */
+    private static Stream<TargetFacts> foundFull(GuestBackups guest) {
+        return Stream.ofNullable(guest.backups().failure())
+                .filter(failure -> failure.kind() == BackupFailure.Kind.FULL)
+                .map(failure -> new TargetFacts(true, 0L, failure.at()));
     }
 
     /** What was added after the oldest recent backup, over the time since. Two backups by hand within a minute are no trend. */
