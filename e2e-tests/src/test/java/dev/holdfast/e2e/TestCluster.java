@@ -210,6 +210,20 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Three nodes with profile fast, for a test that brings the guest of that name by itself. */
+    static TestCluster withoutGuests(String name) throws IOException {
+        Path folder = newFolder(name);
+        TestCluster test = new TestCluster(folder, SharedMachines.like(Blueprint.of(3, "fast"), folder), name);
+        try {
+            test.bringUp();
+            test.isForOthers = true;
+            return test;
+        } catch (RuntimeException | AssertionError failed) {
+            test.close();
+            throw failed;
+        }
+    }
+
     private static Path newFolder(String name) throws IOException {
         return Files.createDirectories(
                 Path.of("target", "e2e", name + "-" + System.nanoTime()).toAbsolutePath());

@@ -113,7 +113,7 @@ final class Attempt {
         workspace.create();
         long free = workspace.freeBytes();
         if (contents.room() > free - settings.reserveBytes()) {
-            throw new NotProven("the copy needs %s and a reserve of %s in %s, where %s are free: make room, or mount a larger disk there"
+            throw new NotProven("the copy needs %s and a reserve of %s in %s, where %s are free: make room there"
                     .formatted(Trial.size(contents.room()), Trial.size(settings.reserveBytes()), workspace.folder().getParent(),
                             Trial.size(free)));
         }

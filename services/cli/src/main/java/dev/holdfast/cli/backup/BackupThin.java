@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,7 +117,9 @@ final class BackupThin extends Verb {
         }
         try {
             screen().progress("Asking the cluster for its backups ...");
-            return KnownBackups.of(BackupLedger.read(access(), BackupLedger.Filter.ALL));
+            Map<String, Known> all = new HashMap<>();
+            BackupLedger.inParts(access(), BackupLedger.Filter.ALL, part -> all.putAll(KnownBackups.of(part)));
+            return all;
         } catch (Failure noLog) {
             screen().progress("Nothing was removed: thinning needs the cluster's log. Name the cluster with --data, or give --known FILE.");
             throw noLog;

@@ -84,6 +84,9 @@ final class Storage implements GuestVolumes {
 
     @Override
     public boolean wentBack(String guest, Snapshot copy) throws IOException {
+        if (new Replacement(volumes, dataset, guest).cameAfter(copy.epoch())) {
+            return false;
+        }
         List<StoredSnapshot> own = driver.snapshots(guest);
         return VolumeRule.wentBack(
                 own.isEmpty() ? null : own.getLast().snapshot(), driver.origin(guest).map(LiveOrigin::epoch).orElse(0L), copy);

@@ -9,6 +9,7 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.SchemaIds;
+import dev.holdfast.node.staging.Replacement;
 import dev.holdfast.node.staging.StagedVolume;
 import dev.holdfast.recovery.GuestVolumes.Problem;
 import dev.holdfast.replication.volume.Pause;
@@ -72,6 +73,24 @@ class StorageTest {
         assertThat(storage.wentBack(GUEST, copy(2, 7))).isFalse();
         assertThat(storage.wentBack(GUEST, copy(2, 8))).isTrue();
         assertThat(storage.wentBack(GUEST, copy(3, 1))).isTrue();
+    }
+
+    @Test
+    void aVolumeThatWasRestoredInPlaceDidNotGoBackBehindTheCopiesOfTheRunBefore() throws IOException {
+        Storage storage = storage(Optional.empty());
+        storage.create(GUEST);
+        storage.driver().snapshot(new SnapshotRequest(
+                GUEST, 2, 7, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
+        StagedVolume staged = staged(Optional.empty());
+        Files.writeString(staged.open().resolve("row"), "restored");
+        staged.complete();
+        new Replacement(storage.live(GUEST).getParent().getParent(), Optional.empty(), GUEST).order(3);
+
+        assertThat(storage.missing(GUEST)).isEmpty();
+
+        assertThat(storage.live(GUEST).resolve("row")).hasContent("restored");
+        assertThat(storage.wentBack(GUEST, copy(3, 1))).isFalse();
+        assertThat(storage.wentBack(GUEST, copy(4, 1))).as("a copy of the restored data's own run").isTrue();
     }
 
     private static Snapshot copy(long epoch, long sequence) {
