@@ -55,7 +55,9 @@ class BackupIT {
         cluster.holdfast(0, "backup", "target", "set", vaultFile.toString());
         cluster.holdfast(0, "backup", "target", "check", "vault");
         cluster.holdfast(0, "guest", "set", GUEST, "backup.to=vault");
-        cluster.await("the first backup is made and its proof has ended", PATIENCE,
+        cluster.await(
+                "the first backup is made and its proof has ended",
+                PATIENCE,
                 () -> backups().proven() != null || backups().unproven() != null);
     }
 
@@ -87,7 +89,9 @@ class BackupIT {
         cluster.holdfast(0, "backup", "get", GUEST, LETTER, "--to", got.toString());
         assertThat(got).hasBinaryContent(letter);
         assertThat(cluster.holdfast(0, "backup", "ls", GUEST)).contains(LETTER);
-        assertThat(cluster.json(0, "backup", "list", GUEST)).extracting(line -> line.get("id")).contains(made.get("id"));
+        assertThat(cluster.json(0, "backup", "list", GUEST))
+                .extracting(line -> line.get("id"))
+                .contains(made.get("id"));
     }
 
     @Test
@@ -113,7 +117,8 @@ class BackupIT {
     void aTargetThatRefusesEndsInAReportAndTheGuestNoticesNothing() throws IOException {
         int lapses = cluster.events(NodeLapsed.class).size();
         try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String refusing = Files.readString(vaultFile).replaceFirst("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + closed.getLocalPort());
+            String refusing = Files.readString(vaultFile)
+                    .replaceFirst("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + closed.getLocalPort());
             traces.install(refusing);
         }
         try {
@@ -133,20 +138,38 @@ class BackupIT {
         traces.install(Files.readString(vaultFile).replaceAll("(?m)^uploadLimit.*$", "") + "\nuploadLimit: 64KiB\n");
         cluster.holdfast(0, "backup", "now", GUEST, "--no-wait");
         Path repository = vault.folder().resolve(GUEST);
-        cluster.await("restic holds its lock", PATIENCE, () -> backups().order() != null && !BackupTraces.isEmpty(repository.resolve("locks")));
+        cluster.await(
+                "restic holds its lock",
+                PATIENCE,
+                () -> backups().order() != null && !BackupTraces.isEmpty(repository.resolve("locks")));
         BackupOrder cut = backups().order();
         int filed = cluster.events(BackupFiled.class).size();
 
         cluster.kill(cut.node());
         traces.install(Files.readString(vaultFile));
 
-        cluster.await("another node has made the backup", PATIENCE, () -> cluster.events(BackupFiled.class).size() > filed);
+        cluster.await(
+                "another node has made the backup",
+                PATIENCE,
+                () -> cluster.events(BackupFiled.class).size() > filed);
         assertThat(newest().node()).isNotEqualTo(cut.node());
-        JsonNode thinned = cluster.json(0, "backup", "thin", vault.folder().toString(), "--target", vaultFile.toString(),
-                "--state", cluster.folder().resolve("thin").toString(), "--wait", "20s").getLast();
+        JsonNode thinned = cluster.json(
+                        0,
+                        "backup",
+                        "thin",
+                        vault.folder().toString(),
+                        "--target",
+                        vaultFile.toString(),
+                        "--state",
+                        cluster.folder().resolve("thin").toString(),
+                        "--wait",
+                        "20s")
+                .getLast();
         assertThat(thinned.get("outcome").asText()).isEqualTo("thinned");
         assertThat(traces.resticCheck(repository)).contains("no errors were found");
-        assertThat(cluster.events(MakeBackup.class)).extracting(made -> made.order().node()).doesNotContain(cluster.owner());
+        assertThat(cluster.events(MakeBackup.class))
+                .extracting(made -> made.order().node())
+                .doesNotContain(cluster.owner());
     }
 
     @Test
@@ -155,13 +178,15 @@ class BackupIT {
         Files.writeString(live(GUEST).resolve(LETTER), "encrypted by somebody");
 
         cluster.holdfast(0, "backup", "restore", GUEST, "--as", "beside");
-        assertThat(cluster.state().orElseThrow().guests().get("beside").runners()).isEmpty();
+        assertThat(cluster.state().orElseThrow().guests().get("beside").runners())
+                .isEmpty();
         cluster.holdfast(0, "guest", "remove", "beside");
         String owner = cluster.owner();
         cluster.holdfast(0, "backup", "restore", GUEST, "--replace", "--why", "ransomware");
 
         assertThat(live(GUEST).resolve(LETTER)).hasBinaryContent(letter);
-        assertThat(traces.volume(owner, GUEST).resolve("aside/before-restore").resolve(LETTER)).hasContent("encrypted by somebody");
+        assertThat(traces.volume(owner, GUEST).resolve("aside/before-restore").resolve(LETTER))
+                .hasContent("encrypted by somebody");
         cluster.awaitReplicated();
         assertThat(cluster.holdfast("replicas").text()).contains("before-restore");
     }
@@ -173,12 +198,16 @@ class BackupIT {
     void nothingIsLeftOfAProofWhoseNodeIsKilled() {
         Proof before = backups().proven();
         cluster.holdfast(0, "backup", "prove", GUEST, "--no-wait");
-        cluster.await("the copy runs", PATIENCE, () -> backups().order() != null && !traces.copies().isEmpty());
+        cluster.await(
+                "the copy runs",
+                PATIENCE,
+                () -> backups().order() != null && !traces.copies().isEmpty());
         String node = backups().order().node();
 
         cluster.signal(cluster.processes().node(node).process(NodeProcess.Role.NODE), "KILL");
 
-        cluster.await("another proof has passed", PATIENCE, () -> !backups().proven().equals(before));
+        cluster.await(
+                "another proof has passed", PATIENCE, () -> !backups().proven().equals(before));
         cluster.awaitCalm();
         cluster.await("nothing is left", PATIENCE, () -> traces.leftOfProofs().isEmpty());
     }
@@ -188,7 +217,9 @@ class BackupIT {
     void noGuestRanTwiceAndNoPasswordWasShown() throws IOException {
         cluster.proveSafety();
 
-        assertThat(traces.commandLinesSeen()).anyMatch(line -> line.contains("restic")).noneMatch(BackupTraces::holdsASecret);
+        assertThat(traces.commandLinesSeen())
+                .anyMatch(line -> line.contains("restic"))
+                .noneMatch(BackupTraces::holdsASecret);
         assertThat(traces.filesWithASecret()).isEmpty();
     }
 
@@ -209,7 +240,9 @@ class BackupIT {
 
         List<JsonNode> restored = cluster.json(0, restore);
 
-        assertThat(restored).singleElement().satisfies(line -> assertThat(line.get("backup").asText()).isEqualTo(last));
+        assertThat(restored)
+                .singleElement()
+                .satisfies(line -> assertThat(line.get("backup").asText()).isEqualTo(last));
         cluster.awaitAnswering();
         traces.close();
         traces = new BackupTraces(cluster.machines().data());

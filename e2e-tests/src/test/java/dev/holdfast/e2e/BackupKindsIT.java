@@ -29,7 +29,8 @@ class BackupKindsIT {
 
     static {
         // Where the recipe of the machine's disk is.
-        System.setProperty("holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
+        System.setProperty(
+                "holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
     }
 
     @ParameterizedTest
@@ -52,8 +53,10 @@ class BackupKindsIT {
 
     @Test
     void onZfsABackupIsProvenInThePoolAndReplacesTheGuest() throws IOException {
-        try (TestCluster cluster = TestCluster.withDatabaseOnZfs("pooled", INTERVAL, POOLS.pools().dataset())) {
-            Path letter = cluster.processes().folder().node(cluster.owner()).volumes().resolve("pooled/live/letter");
+        try (TestCluster cluster =
+                TestCluster.withDatabaseOnZfs("pooled", INTERVAL, POOLS.pools().dataset())) {
+            Path letter =
+                    cluster.processes().folder().node(cluster.owner()).volumes().resolve("pooled/live/letter");
             backUpAndProve(cluster);
             Files.writeString(letter, "before");
             cluster.holdfast(0, "backup", "now", "pooled");
@@ -72,7 +75,15 @@ class BackupKindsIT {
 
     private static void backUpAndProve(TestCluster cluster) throws IOException {
         int starts = cluster.events(StartGuest.class).size();
-        cluster.holdfast(0, "backup", "target", "set", TestTarget.create().writeFile(cluster.folder().resolve("vault.yaml")).toString(), "--force");
+        cluster.holdfast(
+                0,
+                "backup",
+                "target",
+                "set",
+                TestTarget.create()
+                        .writeFile(cluster.folder().resolve("vault.yaml"))
+                        .toString(),
+                "--force");
         cluster.holdfast(0, "guest", "set", cluster.database(), "backup.to=vault");
 
         cluster.await("a proof has ended, or the backup failed", Duration.ofMinutes(5), () -> {

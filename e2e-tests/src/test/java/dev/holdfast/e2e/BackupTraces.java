@@ -57,14 +57,19 @@ final class BackupTraces implements AutoCloseable {
 
     /** Command lines of the processes that belong to a proof. */
     List<String> copies() {
-        return commandLines().stream().filter(line -> line.contains(data.toString()) && line.contains("/.proofs/")).toList();
+        return commandLines().stream()
+                .filter(line -> line.contains(data.toString()) && line.contains("/.proofs/"))
+                .toList();
     }
 
     /** Processes, folders and mounts. An address would be gone with the processes' network. */
     List<String> leftOfProofs() {
         List<String> left = new ArrayList<>(copies());
         NODES.forEach(node -> children(volume(node, ".proofs")).forEach(folder -> left.add(folder.toString())));
-        left.addAll(read(Path.of("/proc/self/mounts")).lines().filter(line -> line.contains(data.toString())).toList());
+        left.addAll(read(Path.of("/proc/self/mounts"))
+                .lines()
+                .filter(line -> line.contains(data.toString()))
+                .toList());
         return left;
     }
 
@@ -72,7 +77,8 @@ final class BackupTraces implements AutoCloseable {
     List<Path> filesWithASecret() {
         return NODES.stream()
                 .map(data::resolve)
-                .flatMap(node -> Stream.concat(Stream.of(node.resolve("logs")), children(node.resolve("kafka")).stream()))
+                .flatMap(node ->
+                        Stream.concat(Stream.of(node.resolve("logs")), children(node.resolve("kafka")).stream()))
                 .flatMap(folder -> children(folder).stream())
                 .filter(file -> file.toString().endsWith(".log") && holdsASecret(read(file)))
                 .toList();
@@ -82,7 +88,8 @@ final class BackupTraces implements AutoCloseable {
     String resticCheck(Path repository) throws IOException {
         ProcessBuilder check = new ProcessBuilder("restic", "check", "--no-cache", "--repo", repository.toString());
         check.environment().put("RESTIC_PASSWORD", TestTarget.PASSWORD);
-        return new String(check.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new String(
+                check.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     private Path targetFile(String node) {
@@ -91,7 +98,8 @@ final class BackupTraces implements AutoCloseable {
 
     private static List<String> commandLines() {
         return ProcessHandle.allProcesses()
-                .map(process -> read(Path.of("/proc", Long.toString(process.pid()), "cmdline")).replace('\0', ' '))
+                .map(process -> read(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
+                        .replace('\0', ' '))
                 .toList();
     }
 

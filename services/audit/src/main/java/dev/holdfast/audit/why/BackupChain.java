@@ -13,7 +13,9 @@ final class BackupChain {
     /** The decisions about the same order or the same command. */
     static List<Decision> around(Decision decision, List<Decision> all) {
         Link link = linkOf(decision.event());
-        return all.stream().filter(each -> each.sequence() == decision.sequence() || link.joins(linkOf(each.event()))).toList();
+        return all.stream()
+                .filter(each -> each.sequence() == decision.sequence() || link.joins(linkOf(each.event())))
+                .toList();
     }
 
     /** Each is null if the event names none. */
@@ -28,8 +30,10 @@ final class BackupChain {
         return switch (event) {
             case BackupEvent.BackupRequested e -> new Link(null, e.request().commandId());
             case BackupEvent.BackupRequestGivenUp e -> new Link(null, e.commandId());
-            case BackupEvent.MakeBackup e -> new Link(e.order().number(), e.order().commandId());
-            case BackupEvent.ProveBackup e -> new Link(e.order().number(), e.order().commandId());
+            case BackupEvent.MakeBackup e ->
+                new Link(e.order().number(), e.order().commandId());
+            case BackupEvent.ProveBackup e ->
+                new Link(e.order().number(), e.order().commandId());
             case BackupEvent.BackupOrderWithdrawn e -> new Link(e.order(), null);
             case BackupEvent.BackupFiled e -> new Link(e.order(), e.commandId());
             case BackupEvent.BackupFailureFiled e -> new Link(e.order(), e.commandId());

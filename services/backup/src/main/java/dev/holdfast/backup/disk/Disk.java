@@ -18,7 +18,10 @@ public final class Disk {
     private final List<Partition> partitions;
 
     /** The caller says which it is: a machine can write any header into its raw disk. */
-    public enum Format { RAW, QCOW2 }
+    public enum Format {
+        RAW,
+        QCOW2
+    }
 
     private Disk(RawImage image) throws IOException {
         this.image = image;
@@ -46,8 +49,9 @@ public final class Disk {
         }
         ByteBuffer header = image.read(0, 80).order(ByteOrder.BIG_ENDIAN);
         if (header.getLong(8) != 0 || header.getInt(4) >= 3 && (header.getLong(72) & EXTERNAL_DATA_FILE) != 0) {
-            throw new DiskException("the image needs another file (a backing file or a data file), and such files are not opened. "
-                    + "Restore all files with 'backup restore --to FOLDER'");
+            throw new DiskException(
+                    "the image needs another file (a backing file or a data file), and such files are not opened. "
+                            + "Restore all files with 'backup restore --to FOLDER'");
         }
     }
 
@@ -62,24 +66,31 @@ public final class Disk {
             case EXT -> new ExtReader(image, partition);
             case FAT -> new FatReader(image, partition);
             case NTFS -> new NtfsReader(image, partition);
-            case XFS, BTRFS, LVM, ENCRYPTED, SWAP, UNKNOWN -> throw new DiskException(
-                    "partition %d is %s; only ext2-4, FAT and NTFS are read here. "
-                            .formatted(partition.number(), partition.content().label())
-                    + "Fetch the image with 'backup get GUEST DISK', run 'apt-get install guestfish', and open it with "
-                    + "'guestfish --ro --format=raw -a DISK -i'");
+            case XFS, BTRFS, LVM, ENCRYPTED, SWAP, UNKNOWN ->
+                throw new DiskException("partition %d is %s; only ext2-4, FAT and NTFS are read here. "
+                                .formatted(
+                                        partition.number(), partition.content().label())
+                        + "Fetch the image with 'backup get GUEST DISK', run 'apt-get install guestfish', and open it with "
+                        + "'guestfish --ro --format=raw -a DISK -i'");
         };
     }
 
     private Partition partition(Integer number) throws DiskException {
         List<Partition> meant = partitions.stream()
-                .filter(each -> number == null ? partitions.size() == 1 || each.content().hasFiles() : each.number() == number)
+                .filter(each -> number == null
+                        ? partitions.size() == 1 || each.content().hasFiles()
+                        : each.number() == number)
                 .toList();
         if (meant.size() == 1) {
             return meant.getFirst();
         }
-        throw new DiskException((number == null ? "choose a partition with --partition N" : "there is no partition " + number)
-                + ". The disk has: " + partitions.stream()
-                        .map(each -> "%d (%s, %d MiB)".formatted(each.number(), each.content().label(), each.bytes() >> 20))
+        throw new DiskException((number == null
+                        ? "choose a partition with --partition N"
+                        : "there is no partition " + number)
+                + ". The disk has: "
+                + partitions.stream()
+                        .map(each -> "%d (%s, %d MiB)"
+                                .formatted(each.number(), each.content().label(), each.bytes() >> 20))
                         .collect(Collectors.joining(", ")));
     }
 }

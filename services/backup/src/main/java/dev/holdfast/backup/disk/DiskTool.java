@@ -21,12 +21,14 @@ record DiskTool(Path program, Path folder) {
 
     /** A damaged image can send a tool round in circles. */
     private static final Duration LIMIT = Duration.ofHours(6);
+
     private static final int MOST_TEXT_BYTES = 64 << 20;
     private static final int MOST_ERROR_BYTES = 4096;
 
     /** The path of an ordinary user lacks the last two. */
     static Optional<Path> find(String name) {
-        return Stream.concat(Stream.of(String.valueOf(System.getenv("PATH")).split(":")), Stream.of("/usr/sbin", "/sbin"))
+        return Stream.concat(
+                        Stream.of(String.valueOf(System.getenv("PATH")).split(":")), Stream.of("/usr/sbin", "/sbin"))
                 .filter(folder -> folder.startsWith("/"))
                 .map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable)
@@ -34,8 +36,10 @@ record DiskTool(Path program, Path folder) {
     }
 
     static DiskTool named(String name, String debianPackage, Path folder) throws DiskException {
-        Path program = find(name).orElseThrow(() -> new DiskException(
-                "%s is needed to read this disk, and is not installed. Run: apt-get install %s".formatted(name, debianPackage)));
+        Path program = find(name)
+                .orElseThrow(() -> new DiskException(
+                        "%s is needed to read this disk, and is not installed. Run: apt-get install %s"
+                                .formatted(name, debianPackage)));
         return new DiskTool(program, folder);
     }
 

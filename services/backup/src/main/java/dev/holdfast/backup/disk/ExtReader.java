@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 final class ExtReader implements DiskReader {
 
     /** Of {@code ls -p}: inode, mode, user, group, name, size. A name may hold anything but a slash. */
-    private static final Pattern LISTED = Pattern.compile("/(\\d{1,10})/([0-7]{1,7})/-?\\d+/-?\\d+/([^/]*)/(\\d{0,18})/");
+    private static final Pattern LISTED =
+            Pattern.compile("/(\\d{1,10})/([0-7]{1,7})/-?\\d+/-?\\d+/([^/]*)/(\\d{0,18})/");
+
     private static final Inode ROOT = new Inode(2, 040755, "", 0);
     private static final int INCOMPATIBLE_FEATURES = 1024 + 0x60;
     private static final int NEEDS_RECOVERY = 0x4;
@@ -48,8 +50,9 @@ final class ExtReader implements DiskReader {
     public List<String> warnings() throws IOException {
         return (image.read(offset + INCOMPATIBLE_FEATURES, 4).getInt() & NEEDS_RECOVERY) == 0
                 ? List.of()
-                : List.of("The file system was in use, and its journal is not replayed. Files that changed shortly before the backup "
-                        + "may be old, incomplete or missing. To get those, restore the machine with --as NAME.");
+                : List.of(
+                        "The file system was in use, and its journal is not replayed. Files that changed shortly before the backup "
+                                + "may be old, incomplete or missing. To get those, restore the machine with --as NAME.");
     }
 
     @Override
@@ -59,7 +62,9 @@ final class ExtReader implements DiskReader {
         if (!found.kind().equals("folder")) {
             return List.of(found.at(name));
         }
-        return children(found).stream().map(each -> each.at(name.isEmpty() ? each.name() : name + "/" + each.name())).toList();
+        return children(found).stream()
+                .map(each -> each.at(name.isEmpty() ? each.name() : name + "/" + each.name()))
+                .toList();
     }
 
     @Override
@@ -84,10 +89,14 @@ final class ExtReader implements DiskReader {
         String walked = "";
         for (String name : path) {
             if (!here.kind().equals("folder")) {
-                throw new DiskException("%s is no folder (%s). Give the real path; no link is followed".formatted(walked, here.kind()));
+                throw new DiskException(
+                        "%s is no folder (%s). Give the real path; no link is followed".formatted(walked, here.kind()));
             }
             walked += "/" + name;
-            here = children(here).stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+            here = children(here).stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElse(null);
             if (here == null) {
                 throw new DiskException(walked + " is not in this file system");
             }
@@ -99,7 +108,10 @@ final class ExtReader implements DiskReader {
         ask("ls -p <" + folder.number() + ">", debugfs.textFile());
         List<Inode> children = new ArrayList<>();
         for (Matcher line = LISTED.matcher(debugfs.text()); line.find(); ) {
-            Inode each = new Inode(Long.parseLong(line.group(1)), Integer.parseInt(line.group(2), 8), line.group(3),
+            Inode each = new Inode(
+                    Long.parseLong(line.group(1)),
+                    Integer.parseInt(line.group(2), 8),
+                    line.group(3),
                     line.group(4).isEmpty() ? 0 : Long.parseLong(line.group(4)));
             if (each.number() != 0 && !each.name().equals(".") && !each.name().equals("..")) {
                 children.add(each);
@@ -110,7 +122,8 @@ final class ExtReader implements DiskReader {
 
     /** It ends with 0 after an error too. With -c it leaves the bitmaps alone, which are often out of step with a journal in use. */
     private void ask(String request, Path output) throws IOException, InterruptedException {
-        for (String line : debugfs.run(List.of("-c", "-R", request, image.file().getFileName() + "?offset=" + offset), output)) {
+        for (String line :
+                debugfs.run(List.of("-c", "-R", request, image.file().getFileName() + "?offset=" + offset), output)) {
             if (!line.isBlank() && !line.matches("debugfs \\d.*") && !line.contains("catastrophic mode")) {
                 throw debugfs.failed(line);
             }

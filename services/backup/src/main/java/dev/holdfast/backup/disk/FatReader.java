@@ -18,9 +18,11 @@ final class FatReader implements DiskReader {
     @Override
     public List<DiskEntry> list(List<String> path) throws IOException, InterruptedException {
         mtools.run(List.of("-c", "mdir", "-a", "-b", "-i", drive, named(path)), mtools.textFile());
-        return mtools.text().lines()
+        return mtools.text()
+                .lines()
                 .filter(line -> line.startsWith("::/"))
-                .map(line -> new DiskEntry(line.substring(3).replaceFirst("/$", ""), line.endsWith("/") ? "folder" : "file", null, null))
+                .map(line -> new DiskEntry(
+                        line.substring(3).replaceFirst("/$", ""), line.endsWith("/") ? "folder" : "file", null, null))
                 .toList();
     }
 
@@ -28,7 +30,8 @@ final class FatReader implements DiskReader {
     public void copy(List<String> path, Path to) throws IOException, InterruptedException {
         String name = String.join("/", path);
         // Given a folder, mtype writes all its files in a row.
-        if (list(path).stream().noneMatch(each -> each.kind().equals("file") && each.path().equalsIgnoreCase(name))) {
+        if (list(path).stream()
+                .noneMatch(each -> each.kind().equals("file") && each.path().equalsIgnoreCase(name))) {
             throw new DiskException("/" + name + " is no regular file. Name one file, by its long name");
         }
         List<String> said = mtools.run(List.of("-c", "mtype", "-i", drive, named(path)), to);

@@ -14,6 +14,7 @@ final class NtfsReader implements DiskReader {
 
     /** Of {@code ntfsls -l -F}: size, month, day, time, year, name. */
     private static final Pattern LISTED = Pattern.compile(" *(\\d{1,18}) \\w+ +\\d+ [\\d:]+ \\d+ (.+?)(/?)");
+
     private static final String FILE = "partition.ntfs";
     private static final int PIECE = 1 << 20;
 
@@ -42,20 +43,25 @@ final class NtfsReader implements DiskReader {
 
     @Override
     public List<String> warnings() {
-        return List.of("The journal of NTFS is not replayed. Files that changed shortly before the backup may be old, incomplete or "
-                + "missing. To get those, restore the machine with --as NAME.");
+        return List.of(
+                "The journal of NTFS is not replayed. Files that changed shortly before the backup may be old, incomplete or "
+                        + "missing. To get those, restore the machine with --as NAME.");
     }
 
     @Override
     public List<DiskEntry> list(List<String> path) throws IOException, InterruptedException {
         String folder = String.join("/", path);
         ntfsls.run(List.of("--force", "-l", "-F", "-p", "/" + folder, FILE), ntfsls.textFile());
-        return ntfsls.text().lines()
+        return ntfsls.text()
+                .lines()
                 .map(LISTED::matcher)
                 .filter(Matcher::matches)
                 .filter(line -> !line.group(2).matches("\\.\\.?"))
-                .map(line -> new DiskEntry((folder.isEmpty() ? "" : folder + "/") + line.group(2),
-                        line.group(3).isEmpty() ? "file" : "folder", Long.parseLong(line.group(1)), null))
+                .map(line -> new DiskEntry(
+                        (folder.isEmpty() ? "" : folder + "/") + line.group(2),
+                        line.group(3).isEmpty() ? "file" : "folder",
+                        Long.parseLong(line.group(1)),
+                        null))
                 .toList();
     }
 
@@ -65,7 +71,8 @@ final class NtfsReader implements DiskReader {
         DiskEntry found = list(path.subList(0, Math.max(0, path.size() - 1))).stream()
                 .filter(each -> each.kind().equals("file") && each.path().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new DiskException("/" + name + " is no regular file in this file system. Mind the letter case"));
+                .orElseThrow(() -> new DiskException(
+                        "/" + name + " is no regular file in this file system. Mind the letter case"));
         ntfscat.run(List.of("--force", FILE, "/" + name), to);
         if (to.toFile().length() != found.bytes()) {
             throw ntfscat.failed("it gave " + to.toFile().length() + " of " + found.bytes() + " bytes");

@@ -97,7 +97,11 @@ final class Partitions {
 
     private void add(int number, long first, long count) throws IOException {
         if (first > 0 && first < sectors && count > 0) {
-            found.add(new Partition(number, first * SECTOR, Math.min(count, sectors - first) * SECTOR, Content.at(image, first * SECTOR)));
+            found.add(new Partition(
+                    number,
+                    first * SECTOR,
+                    Math.min(count, sectors - first) * SECTOR,
+                    Content.at(image, first * SECTOR)));
         }
     }
 }

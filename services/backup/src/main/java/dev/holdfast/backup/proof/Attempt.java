@@ -31,6 +31,7 @@ final class Attempt {
     private Duration restoreTook;
     /** Null if it was interrupted. */
     private Outcome outcome;
+
     private String leftOver = "";
 
     Attempt(BackupSource source, Workspace workspace, Prover.Host host, Settings settings, Progress progress) {
@@ -55,8 +56,16 @@ final class Attempt {
     Proof receipt(String target, String whyEnded) {
         Outcome end = outcome == null ? Outcome.notProven(whyEnded) : outcome;
         String detail = Passwords.masked(end.detail());
-        return new Proof(end.verdict(), id, target, host.node(), contents == null ? null : contents.dataAt(), Instant.now(),
-                restoreTook == null ? 0 : contents.bytes(), restoreTook, end.answerTook(),
+        return new Proof(
+                end.verdict(),
+                id,
+                target,
+                host.node(),
+                contents == null ? null : contents.dataAt(),
+                Instant.now(),
+                restoreTook == null ? 0 : contents.bytes(),
+                restoreTook,
+                end.answerTook(),
                 detail.substring(0, Math.min(detail.length(), LONGEST_DETAIL)) + leftOver);
     }
 
@@ -82,7 +91,9 @@ final class Attempt {
     }
 
     private static String choose(List<Archive.Listed> all, String backup, boolean older) throws NotProven {
-        List<Archive.Listed> named = all.stream().filter(each -> backup == null || each.id().startsWith(backup)).toList();
+        List<Archive.Listed> named = all.stream()
+                .filter(each -> backup == null || each.id().startsWith(backup))
+                .toList();
         if (named.isEmpty()) {
             throw gone();
         }
@@ -90,11 +101,13 @@ final class Attempt {
             throw new NotProven(named.size() + " backups begin with " + backup + ": give more digits");
         }
         int index = all.indexOf(named.getLast());
-        return all.get(older && index > 0 ? ThreadLocalRandom.current().nextInt(index) : index).id();
+        return all.get(older && index > 0 ? ThreadLocalRandom.current().nextInt(index) : index)
+                .id();
     }
 
     private static NotProven gone() {
-        return new NotProven("the target does not have that backup, perhaps it was thinned out: choose one of 'holdfast backup list'");
+        return new NotProven(
+                "the target does not have that backup, perhaps it was thinned out: choose one of 'holdfast backup list'");
     }
 
     /** Thinning out moves data that is kept, too: a restore at that moment misses it, and the next one finds it. */
@@ -114,7 +127,10 @@ final class Attempt {
         long free = workspace.freeBytes();
         if (contents.room() > free - settings.reserveBytes()) {
             throw new NotProven("the copy needs %s and a reserve of %s in %s, where %s are free: make room there"
-                    .formatted(Trial.size(contents.room()), Trial.size(settings.reserveBytes()), workspace.folder().getParent(),
+                    .formatted(
+                            Trial.size(contents.room()),
+                            Trial.size(settings.reserveBytes()),
+                            workspace.folder().getParent(),
                             Trial.size(free)));
         }
         long begun = System.nanoTime();
@@ -126,13 +142,16 @@ final class Attempt {
         if (failed.kind() != BackupFailure.Kind.DAMAGED) {
             return Outcome.notProven("the backup could not be restored: " + failed.getMessage());
         }
-        return wasThinnedOut() ? Outcome.notProven(gone().getMessage()) : Outcome.failed("The backup is damaged: " + failed.getMessage());
+        return wasThinnedOut()
+                ? Outcome.notProven(gone().getMessage())
+                : Outcome.failed("The backup is damaged: " + failed.getMessage());
     }
 
     /** Data that was removed during the restore looks like damage. */
     private boolean wasThinnedOut() throws InterruptedException {
         try {
-            return id != null && source.list().stream().noneMatch(each -> each.id().equals(id));
+            return id != null
+                    && source.list().stream().noneMatch(each -> each.id().equals(id));
         } catch (BackupException unknown) {
             return false;
         }

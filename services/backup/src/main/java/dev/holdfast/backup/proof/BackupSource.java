@@ -28,7 +28,8 @@ interface BackupSource {
             }
 
             @Override
-            public void restore(Archive.Contents backup, Path folder, Progress progress) throws BackupException, InterruptedException {
+            public void restore(Archive.Contents backup, Path folder, Progress progress)
+                    throws BackupException, InterruptedException {
                 archive.restore(backup, folder, progress);
             }
         };

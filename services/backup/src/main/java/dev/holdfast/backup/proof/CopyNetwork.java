@@ -26,7 +26,8 @@ final class CopyNetwork {
      */
     static String script(GuestSpec spec, String address, long user) {
         List<String> lines = new ArrayList<>(List.of("link set dev lo up"));
-        List<MachineNetwork> cards = spec.machine() == null ? List.of() : spec.machine().network();
+        List<MachineNetwork> cards =
+                spec.machine() == null ? List.of() : spec.machine().network();
         if (hasBridge(spec)) {
             lines.addAll(List.of("link add name " + BRIDGE + " type bridge", "link set dev " + BRIDGE + " up"));
         }
@@ -40,10 +41,12 @@ final class CopyNetwork {
             }
         }
         if (!address.startsWith("127.")) {
-            boolean inside = hasBridge(spec) && cards.stream().allMatch(card -> card.forward().isEmpty());
-            lines.add(inside
-                    ? "address add %s peer %s/32 dev %s".formatted(neighbour(address), address, BRIDGE)
-                    : "address add %s/32 dev lo".formatted(address));
+            boolean inside = hasBridge(spec)
+                    && cards.stream().allMatch(card -> card.forward().isEmpty());
+            lines.add(
+                    inside
+                            ? "address add %s peer %s/32 dev %s".formatted(neighbour(address), address, BRIDGE)
+                            : "address add %s/32 dev lo".formatted(address));
         }
         // The copy has no rights over this namespace, and its guest may have listened on port 80.
         return lines.stream().map(line -> "ip " + line + "\n").collect(Collectors.joining())

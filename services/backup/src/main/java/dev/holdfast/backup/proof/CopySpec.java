@@ -39,16 +39,33 @@ final class CopySpec {
     CopySpec(GuestSpec stored, GuestSpec present, Prover.Host host, Settings settings) throws IOException, NotProven {
         this.stored = stored;
         this.present = present;
-        this.values = Starter.values(stored, host.node(), host.holdfastLib().toAbsolutePath().toString(), host.allowedPrograms());
+        this.values = Starter.values(
+                stored, host.node(), host.holdfastLib().toAbsolutePath().toString(), host.allowedPrograms());
         // Both refuse a program that this node does not allow.
         stored.commandWith(values);
         if (stored.probe() instanceof ProbeSpec.Command probe) {
             values.command("probe.command", probe.command());
         }
         rememberPasswords();
-        this.spec = new GuestSpec(stored.name(), stored.command(), environment(), stored.volume(), stored.address(), stored.port(),
-                probe(settings), stored.restart(), stored.replication(), null, stored.requestedState(), stored.nodes(),
-                stored.stopGrace(), stored.drill(), null, null, null, machine());
+        this.spec = new GuestSpec(
+                stored.name(),
+                stored.command(),
+                environment(),
+                stored.volume(),
+                stored.address(),
+                stored.port(),
+                probe(settings),
+                stored.restart(),
+                stored.replication(),
+                null,
+                stored.requestedState(),
+                stored.nodes(),
+                stored.stopGrace(),
+                stored.drill(),
+                null,
+                null,
+                null,
+                machine());
     }
 
     /** As it runs in the sandbox. */
@@ -106,10 +123,13 @@ final class CopySpec {
 
     private ProbeSpec probe(Settings settings) throws IOException, NotProven {
         ProbeTiming given = stored.probe().timing();
-        Duration timeout = given.timeout().compareTo(settings.leastProbeTimeout()) > 0 ? given.timeout() : settings.leastProbeTimeout();
+        Duration timeout = given.timeout().compareTo(settings.leastProbeTimeout()) > 0
+                ? given.timeout()
+                : settings.leastProbeTimeout();
         ProbeTiming timing = new ProbeTiming(INTERVAL, timeout, given.failuresBeforeDown(), given.startWithin());
         if (stored.probe() instanceof ProbeSpec.Sql sql && sql.password() != null && isNodesFile(sql.password())) {
-            return new ProbeSpec.Sql(sql.url(), sql.user(), handedOver("probe.password", sql.password()), sql.query(), timing);
+            return new ProbeSpec.Sql(
+                    sql.url(), sql.user(), handedOver("probe.password", sql.password()), sql.query(), timing);
         }
         return timed(stored.probe(), timing);
     }
@@ -133,7 +153,8 @@ final class CopySpec {
         boolean named = present.environmentWith(values).containsValue(reference)
                 || present.probe() instanceof ProbeSpec.Sql sql && reference.equals(sql.password());
         if (!named) {
-            throw new NotProven(field + " of the backup names a secret's file that the guest does not name now: prove a newer backup");
+            throw new NotProven(field
+                    + " of the backup names a secret's file that the guest does not name now: prove a newer backup");
         }
         String name = "secret-" + files.size();
         files.put(name, secrets.value(field, reference) + "\n");
@@ -150,7 +171,16 @@ final class CopySpec {
         List<MachineDisk> disks = machine.disks().stream()
                 .filter(disk -> !disk.file().startsWith("/") || discs.contains(Path.of(disk.file())))
                 .toList();
-        return new MachineSpec(machine.memoryBytes(), machine.cpus(), machine.cpu(), machine.type(), machine.firmware(), disks,
-                machine.network(), machine.agent(), machine.clock(), machine.accelerator());
+        return new MachineSpec(
+                machine.memoryBytes(),
+                machine.cpus(),
+                machine.cpu(),
+                machine.type(),
+                machine.firmware(),
+                disks,
+                machine.network(),
+                machine.agent(),
+                machine.clock(),
+                machine.accelerator());
     }
 }

@@ -27,6 +27,7 @@ record CopyUser(Account account, String name, boolean shifted) {
 
     /** The range that systemd leaves unused, above that of containers (UIDS-GIDS of systemd). */
     private static final int FIRST = 0x7000_0000;
+
     private static final int COUNT = 0x0ffe_0000;
     private static final int NOBODY = 65_534;
 
@@ -38,10 +39,15 @@ record CopyUser(Account account, String name, boolean shifted) {
         }
         Account account = AccountLookup.of(spec.runAs());
         if (root && Math.max(account.user(), account.group()) >= COUNT) {
-            throw new NotProven("a proof needs a user and a group with numbers below " + COUNT + ": give the guest another account");
+            throw new NotProven("a proof needs a user and a group with numbers below " + COUNT
+                    + ": give the guest another account");
         }
-        List<Long> groups = account.groups().stream().filter(group -> group < COUNT).toList();
-        return new CopyUser(new Account(account.user(), account.group(), groups), spec.runAs().user(), root);
+        List<Long> groups =
+                account.groups().stream().filter(group -> group < COUNT).toList();
+        return new CopyUser(
+                new Account(account.user(), account.group(), groups),
+                spec.runAs().user(),
+                root);
     }
 
     /** The user's number where the copy's network is set up. */
@@ -52,7 +58,8 @@ record CopyUser(Account account, String name, boolean shifted) {
     /** Gives a new user namespace its numbers (user_namespaces(7)). */
     void map(int pid) throws IOException {
         for (String file : List.of("uid_map", "gid_map")) {
-            Files.writeString(Path.of("/proc/" + pid, file), "0 " + FIRST + " " + COUNT + "\n", StandardOpenOption.WRITE);
+            Files.writeString(
+                    Path.of("/proc/" + pid, file), "0 " + FIRST + " " + COUNT + "\n", StandardOpenOption.WRITE);
         }
     }
 
@@ -75,7 +82,8 @@ record CopyUser(Account account, String name, boolean shifted) {
                 Map<String, Object> facts = Files.readAttributes(file, "unix:uid,gid,size", LinkOption.NOFOLLOW_LINKS);
                 int user = (Integer) facts.get("uid");
                 boolean given = all || user == 0;
-                Files.setAttribute(file, "unix:uid", shift(given ? (int) account.user() : user), LinkOption.NOFOLLOW_LINKS);
+                Files.setAttribute(
+                        file, "unix:uid", shift(given ? (int) account.user() : user), LinkOption.NOFOLLOW_LINKS);
                 int group = given ? (int) account.group() : (Integer) facts.get("gid");
                 Files.setAttribute(file, "unix:gid", shift(group), LinkOption.NOFOLLOW_LINKS);
                 bytes += (Long) facts.get("size");

@@ -23,16 +23,23 @@ final class FileView {
     private static final List<String> SCRATCH = List.of("/tmp", "/run", "/dev/shm", "/var/tmp", "/var/log");
     /** Services expect their own folders in these. */
     private static final List<String> WITH_FOLDERS = List.of("/run", "/var/log");
+
     private static final Pattern NEVER = Pattern.compile("/|/(proc|sys|dev|run|holdfast)(/.*)?");
-    private static final Pattern TOO_WIDE = Pattern.compile("/|/(tmp|root|srv|mnt|media|opt|boot)|/(home|var)(/[^/]+)?");
+    private static final Pattern TOO_WIDE =
+            Pattern.compile("/|/(tmp|root|srv|mnt|media|opt|boot)|/(home|var)(/[^/]+)?");
     private static final long SCRATCH_BYTES = 256L << 20;
     private static final int MOST_EMPTY_FOLDERS = 64;
     private static final int MOST_FOLDERS_IN_ONE = 200;
 
-    private enum Kind { SYSTEM, SHOWN, EMPTY }
+    private enum Kind {
+        SYSTEM,
+        SHOWN,
+        EMPTY
+    }
 
     /** Sorted, so that a folder comes before what is in it. */
     private final Map<Path, Kind> mounts = new TreeMap<>();
+
     private final Map<Path, Path> links = new TreeMap<>();
     private final List<Path> hidden = new ArrayList<>();
 
@@ -90,7 +97,8 @@ final class FileView {
             String path = mount.getKey().toString();
             if (mount.getValue() == Kind.EMPTY) {
                 all.addAll(List.of("--perms", "1777", "--size", Long.toString(SCRATCH_BYTES), "--tmpfs", path));
-                foldersIn(mount.getKey()).forEach(folder -> all.addAll(List.of("--perms", "1777", "--dir", folder.toString())));
+                foldersIn(mount.getKey())
+                        .forEach(folder -> all.addAll(List.of("--perms", "1777", "--dir", folder.toString())));
             } else {
                 // The folders that a bind makes by itself are closed to other users.
                 all.addAll(List.of("--dir", mount.getKey().getParent().toString(), "--ro-bind", path, path));
@@ -98,7 +106,8 @@ final class FileView {
         }
         links.forEach((link, target) -> {
             if (!shows(link) && !mounts.containsKey(link)) {
-                all.addAll(List.of("--dir", link.getParent().toString(), "--symlink", target.toString(), link.toString()));
+                all.addAll(
+                        List.of("--dir", link.getParent().toString(), "--symlink", target.toString(), link.toString()));
             }
         });
         return all;
@@ -109,7 +118,9 @@ final class FileView {
             return List.of();
         }
         try (Stream<Path> content = Files.list(folder)) {
-            return content.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)).limit(MOST_FOLDERS_IN_ONE).toList();
+            return content.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS))
+                    .limit(MOST_FOLDERS_IN_ONE)
+                    .toList();
         }
     }
 
@@ -118,7 +129,10 @@ final class FileView {
     }
 
     private static List<Path> existing(Collection<Path> paths) {
-        return paths.stream().map(path -> path.toAbsolutePath().normalize()).filter(Files::exists).toList();
+        return paths.stream()
+                .map(path -> path.toAbsolutePath().normalize())
+                .filter(Files::exists)
+                .toList();
     }
 
     /** The path without links; the copy gets each link on the way. */
@@ -141,10 +155,14 @@ final class FileView {
             return;
         }
         Path folder = Files.isDirectory(path) ? path : path.getParent();
-        List<Path> choices = folder.endsWith("bin") || folder.endsWith("sbin") ? List.of(folder.getParent(), folder) : List.of(folder);
+        List<Path> choices = folder.endsWith("bin") || folder.endsWith("sbin")
+                ? List.of(folder.getParent(), folder)
+                : List.of(folder);
         for (Path choice : choices) {
             boolean open = Files.getPosixFilePermissions(choice).contains(PosixFilePermission.OTHERS_EXECUTE);
-            if ((open || choice.equals(path)) && !hidden.contains(choice) && !TOO_WIDE.matcher(choice.toString()).matches()) {
+            if ((open || choice.equals(path))
+                    && !hidden.contains(choice)
+                    && !TOO_WIDE.matcher(choice.toString()).matches()) {
                 mounts.put(choice, Kind.SHOWN);
                 hidden.stream().filter(each -> each.startsWith(choice)).forEach(each -> mounts.put(each, Kind.EMPTY));
                 return;
@@ -164,7 +182,9 @@ final class FileView {
             return;
         }
         Path folder = Files.isDirectory(path) ? path : path.getParent();
-        if (folder.getParent() != null && !Files.isRegularFile(folder) && scratch().size() < MOST_EMPTY_FOLDERS) {
+        if (folder.getParent() != null
+                && !Files.isRegularFile(folder)
+                && scratch().size() < MOST_EMPTY_FOLDERS) {
             mounts.putIfAbsent(folder, Kind.EMPTY);
         }
     }

@@ -34,14 +34,17 @@ final class HostSockets {
 
     /** For bwrap(1): they cover each with a file. */
     List<String> arguments() {
-        return covered.keySet().stream().flatMap(path -> Stream.of("--ro-bind", "/dev/null", path.toString())).toList();
+        return covered.keySet().stream()
+                .flatMap(path -> Stream.of("--ro-bind", "/dev/null", path.toString()))
+                .toList();
     }
 
     /** Ends the proof if one has appeared since. */
     void requireNoNew() throws IOException, NotProven {
         for (Map.Entry<Path, Object> socket : listening().entrySet()) {
             if (!socket.getValue().equals(covered.get(socket.getKey()))) {
-                throw new NotProven("the socket " + socket.getKey() + " appeared in a folder that the copy sees: keep sockets in /run");
+                throw new NotProven("the socket " + socket.getKey()
+                        + " appeared in a folder that the copy sees: keep sockets in /run");
             }
         }
     }
@@ -49,7 +52,8 @@ final class HostSockets {
     /** The system's folders are too large to be searched; the kernel lists what is bound there (proc(5)). */
     private Map<Path, Object> listening() throws IOException {
         Map<Path, Object> found = new HashMap<>();
-        for (String line : new String(Files.readAllBytes(Path.of("/proc/net/unix")), StandardCharsets.UTF_8).split("\n")) {
+        for (String line :
+                new String(Files.readAllBytes(Path.of("/proc/net/unix")), StandardCharsets.UTF_8).split("\n")) {
             String[] fields = line.split(" +", FIELDS_OF_A_SOCKET);
             if (fields.length == FIELDS_OF_A_SOCKET && fields[FIELDS_OF_A_SOCKET - 1].startsWith("/")) {
                 note(fields[FIELDS_OF_A_SOCKET - 1], found);
@@ -62,7 +66,9 @@ final class HostSockets {
         try {
             Path path = Path.of(name).toRealPath();
             if (view.shows(path)) {
-                found.put(path, Files.readAttributes(path, BasicFileAttributes.class).fileKey());
+                found.put(
+                        path,
+                        Files.readAttributes(path, BasicFileAttributes.class).fileKey());
             }
         } catch (IOException | InvalidPathException gone) {
             // Nobody can connect to it by that name.
@@ -91,7 +97,8 @@ final class HostSockets {
             }
         });
         if (files[0] > MOST_FILES) {
-            throw new NotProven(folder + " has more than " + MOST_FILES + " files: keep the guest's program in a folder of its own");
+            throw new NotProven(folder + " has more than " + MOST_FILES
+                    + " files: keep the guest's program in a folder of its own");
         }
     }
 }

@@ -22,8 +22,10 @@ import java.util.stream.Stream;
  */
 record NamedPaths(Set<Path> code, Set<Path> other) {
 
-    private static final Set<String> BEFORE_CODE = Set.of("-cp", "-classpath", "--class-path", "-p", "--module-path", "-jar");
-    private static final Pattern CODE_SETTING = Pattern.compile("(--(class|module)-path|[A-Z_]*PATH|[A-Z_]+_HOME)=.*", Pattern.DOTALL);
+    private static final Set<String> BEFORE_CODE =
+            Set.of("-cp", "-classpath", "--class-path", "-p", "--module-path", "-jar");
+    private static final Pattern CODE_SETTING =
+            Pattern.compile("(--(class|module)-path|[A-Z_]*PATH|[A-Z_]+_HOME)=.*", Pattern.DOTALL);
     private static final Pattern CODE_NAME = Pattern.compile("/opt/.*|.*/(s?bin|lib)|.*\\.(jar|py|js|sh|rb|pl|php)");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s:=,;\"'<>|&()]+");
 
@@ -32,7 +34,9 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
         Map<String, String> environment = spec.environmentWith(values);
         String path = environment.getOrDefault("PATH", nodesPath());
         environment.forEach((name, value) -> named.add(name + "=" + value, false));
-        named.addCommand(spec.machine() == null ? values.expand("command", spec.command()) : List.of("qemu-system-x86_64"), path);
+        named.addCommand(
+                spec.machine() == null ? values.expand("command", spec.command()) : List.of("qemu-system-x86_64"),
+                path);
         if (spec.probe() instanceof ProbeSpec.Command probe) {
             named.addCommand(values.expand("probe.command", probe.command()), path);
         }
@@ -46,14 +50,21 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
 
     /** The images of discs outside the volume that are on this node. */
     static List<Path> discs(GuestSpec spec) {
-        return spec.machine() == null ? List.of() : spec.machine().disks().stream()
-                .map(disk -> Path.of(disk.file())).filter(Path::isAbsolute).filter(Files::isRegularFile).toList();
+        return spec.machine() == null
+                ? List.of()
+                : spec.machine().disks().stream()
+                        .map(disk -> Path.of(disk.file()))
+                        .filter(Path::isAbsolute)
+                        .filter(Files::isRegularFile)
+                        .toList();
     }
 
     /** Where a shell would find the program. */
     static Optional<Path> find(String program, String path) {
-        return Stream.of(path.split(":")).map(folder -> Path.of(folder).resolve(program))
-                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+        return Stream.of(path.split(":"))
+                .map(folder -> Path.of(folder).resolve(program))
+                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
     }
 
     private void addCommand(List<String> command, String path) {
@@ -69,7 +80,8 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
         }
         // Whole if it is a path, which may have blanks; else word by word, as a script.
         Stream<String> words = Stream.of(text.substring(text.indexOf('=') + 1).split(":"))
-                .flatMap(part -> Files.exists(Path.of(withoutStar(part))) ? Stream.of(part) : BETWEEN_WORDS.splitAsStream(part));
+                .flatMap(part ->
+                        Files.exists(Path.of(withoutStar(part))) ? Stream.of(part) : BETWEEN_WORDS.splitAsStream(part));
         Stream<String> before = BETWEEN_WORDS.splitAsStream(text.substring(0, text.indexOf('=') + 1));
         Stream.concat(before, words).filter(word -> word.startsWith("/")).forEach(word -> {
             Path path = Path.of(withoutStar(word)).normalize();

@@ -17,6 +17,8 @@ enum Patience {
         if (elapsed.minus(waited).compareTo(startWithin) >= 0) {
             return SILENT;
         }
-        return elapsed.compareTo(LEAST) >= 0 && elapsed.compareTo(startWithin.multipliedBy(LONGEST_FACTOR)) >= 0 ? STARVED : WAIT;
+        return elapsed.compareTo(LEAST) >= 0 && elapsed.compareTo(startWithin.multipliedBy(LONGEST_FACTOR)) >= 0
+                ? STARVED
+                : WAIT;
     }
 }

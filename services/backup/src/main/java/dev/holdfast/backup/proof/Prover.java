@@ -66,12 +66,14 @@ public final class Prover {
      * @param backup the id, or its first digits
      * @param older take a backup that is older than that one, if there is any
      */
-    public Proof prove(Archive archive, GuestSpec present, String target, String backup, boolean older, Progress progress)
+    public Proof prove(
+            Archive archive, GuestSpec present, String target, String backup, boolean older, Progress progress)
             throws InterruptedException {
         return prove(BackupSource.of(archive), present, target, backup, older, progress);
     }
 
-    synchronized Proof prove(BackupSource source, GuestSpec present, String target, String backup, boolean older, Progress progress)
+    synchronized Proof prove(
+            BackupSource source, GuestSpec present, String target, String backup, boolean older, Progress progress)
             throws InterruptedException {
         Attempt attempt = new Attempt(source, workspace, host, settings, progress);
         Optional<String> reason = host.reasonToYield();

@@ -28,11 +28,18 @@ final class Sandbox implements AutoCloseable {
 
     Sandbox(SandboxCommand command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(ParentBound.detect().wrap(command.arguments()))
-                .directory(new File("/")).redirectErrorStream(true);
+                .directory(new File("/"))
+                .redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
         String language = environment.getOrDefault("LC_ALL", environment.getOrDefault("LANG", "C.UTF-8"));
         environment.clear();
-        environment.putAll(Map.of("PATH", command.settings().toolPath(), "LANG", language, Markers.PROOF, command.workspace().marker()));
+        environment.putAll(Map.of(
+                "PATH",
+                command.settings().toolPath(),
+                "LANG",
+                language,
+                Markers.PROOF,
+                command.workspace().marker()));
         process = builder.start();
         reader = Thread.ofPlatform().daemon().name("proof-output").start(this::read);
     }

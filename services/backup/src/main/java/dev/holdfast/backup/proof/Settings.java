@@ -12,6 +12,6 @@ import java.time.Duration;
  */
 record Settings(int niceness, String toolPath, long reserveBytes, Duration leastProbeTimeout) {
 
-    static final Settings DEFAULT =
-            new Settings(10, "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", 512L << 20, Duration.ofSeconds(10));
+    static final Settings DEFAULT = new Settings(
+            10, "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", 512L << 20, Duration.ofSeconds(10));
 }

@@ -21,16 +21,40 @@ final class SpareCertificate {
     /** Makes the pair in that folder, and gives the arguments for bwrap(1); none where the node has no such certificate. */
     static List<String> make(Path folder, Settings settings) throws IOException, InterruptedException {
         Optional<Path> openssl = NamedPaths.find("openssl", settings.toolPath());
-        if (openssl.isEmpty() || !Files.isRegularFile(CERTIFICATE, LinkOption.NOFOLLOW_LINKS) || !Files.isDirectory(KEY.getParent())) {
+        if (openssl.isEmpty()
+                || !Files.isRegularFile(CERTIFICATE, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isDirectory(KEY.getParent())) {
             return List.of();
         }
         Path keys = Files.createDirectory(folder.resolve("private"));
         Path certificate = folder.resolve("certificate.pem");
-        int status = new ProcessBuilder(openssl.get().toString(), "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
-                        "-nodes", "-subj", "/CN=localhost", "-keyout", keys.resolve(KEY.getFileName()).toString(),
-                        "-out", certificate.toString())
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
-        return status != 0 ? List.of() : List.of(
-                "--ro-bind", keys.toString(), KEY.getParent().toString(), "--ro-bind", certificate.toString(), CERTIFICATE.toString());
+        int status = new ProcessBuilder(
+                        openssl.get().toString(),
+                        "req",
+                        "-x509",
+                        "-newkey",
+                        "ec",
+                        "-pkeyopt",
+                        "ec_paramgen_curve:P-256",
+                        "-nodes",
+                        "-subj",
+                        "/CN=localhost",
+                        "-keyout",
+                        keys.resolve(KEY.getFileName()).toString(),
+                        "-out",
+                        certificate.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+        return status != 0
+                ? List.of()
+                : List.of(
+                        "--ro-bind",
+                        keys.toString(),
+                        KEY.getParent().toString(),
+                        "--ro-bind",
+                        certificate.toString(),
+                        CERTIFICATE.toString());
     }
 }

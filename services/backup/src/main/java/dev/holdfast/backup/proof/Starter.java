@@ -34,10 +34,12 @@ final class Starter {
 
     /** What <code>${volume}</code> stands for. */
     static final Path VOLUME = Path.of("/holdfast/volume");
+
     static final Path GIVEN = Path.of("/holdfast/given");
     static final String SPEC = "guest.yaml";
     /** Stands for the end of a line within a message. */
     static final char LINE_END = '\u001f';
+
     static final int MOST_OUTPUT = 8192;
 
     private static final MachineSockets SOCKETS = new MachineSockets(Path.of("/run/holdfast-machine"));
@@ -67,8 +69,16 @@ final class Starter {
 
     /** No epoch is ever 0. A guest without an address of its own gets the loopback's. */
     static Placeholders values(GuestSpec spec, String node, String holdfastLib, List<String> allowedPrograms) {
-        return new Placeholders(spec.name(), VOLUME.toString(), spec.address() == null ? "127.0.0.1" : spec.address(), spec.port(), node,
-                0, Path.of(System.getProperty("java.home"), "bin", "java").toString(), holdfastLib, allowedPrograms);
+        return new Placeholders(
+                spec.name(),
+                VOLUME.toString(),
+                spec.address() == null ? "127.0.0.1" : spec.address(),
+                spec.port(),
+                node,
+                0,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                holdfastLib,
+                allowedPrograms);
     }
 
     /** Takes the node's name and the folder of Holdfast's jars. */
@@ -96,7 +106,8 @@ final class Starter {
         String text = Files.readString(GIVEN.resolve(SPEC));
         return switch (GuestSpecFile.parse(SPEC, text)) {
             case GuestSpecReading.Accepted accepted -> accepted.spec();
-            case GuestSpecReading.Refused refused -> throw new IOException(refused.problems().getFirst().toString());
+            case GuestSpecReading.Refused refused ->
+                throw new IOException(refused.problems().getFirst().toString());
         };
     }
 
@@ -117,7 +128,10 @@ final class Starter {
                 tellOutput();
                 say(Message.SILENT, failing.reason());
             } else if (copy.isAlive()) {
-                say(Message.ANSWERED, Long.toString(Duration.ofNanos(System.nanoTime() - begun).toMillis()));
+                say(
+                        Message.ANSWERED,
+                        Long.toString(
+                                Duration.ofNanos(System.nanoTime() - begun).toMillis()));
                 return;
             }
             Thread.sleep(spec.probe().timing().interval());
@@ -137,12 +151,18 @@ final class Starter {
     private static Process start(GuestSpec spec, Placeholders values) throws IOException {
         // The shell looks for the program along the guest's PATH, as it does under the guard.
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\"", "sh"));
-        command.addAll(spec.machine() == null ? spec.commandWith(values) : MachineCopy.command(spec, VOLUME, values.address(), SOCKETS));
+        command.addAll(
+                spec.machine() == null
+                        ? spec.commandWith(values)
+                        : MachineCopy.command(spec, VOLUME, values.address(), SOCKETS));
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(VOLUME.toFile()).redirectInput(new File("/dev/null")).redirectErrorStream(true);
+                .directory(VOLUME.toFile())
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true);
         builder.environment().putAll(new GuestSecrets().environment(spec.environmentWith(values)));
         // Programs count on these three. Without Markers.MACHINE no guard takes it for a guest.
-        builder.environment().putAll(Map.of(Markers.GUEST, spec.name(), Markers.NODE, values.node(), Markers.EPOCH, "0"));
+        builder.environment()
+                .putAll(Map.of(Markers.GUEST, spec.name(), Markers.NODE, values.node(), Markers.EPOCH, "0"));
         return builder.start();
     }
 
@@ -183,7 +203,8 @@ final class Starter {
     }
 
     private static void say(Message message, String text) {
-        byte[] line = (message + " " + String.valueOf(text).replace('\n', LINE_END) + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] line =
+                (message + " " + String.valueOf(text).replace('\n', LINE_END) + "\n").getBytes(StandardCharsets.UTF_8);
         System.out.write(line, 0, line.length);
         System.out.flush();
     }

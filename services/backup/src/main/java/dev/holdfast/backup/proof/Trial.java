@@ -16,9 +16,11 @@ final class Trial {
 
     /** For {@link Starter} and the tools around it. */
     private static final long OWN_MEMORY_BYTES = 96L << 20;
+
     private static final long QEMU_MEMORY_BYTES = 256L << 20;
     /** A guest that names no memory gets what the node can spare, if it is that much. */
     private static final long LEAST_MEMORY_BYTES = 64L << 20;
+
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
     private static final Duration SANDBOX_WITHIN = Duration.ofMinutes(5);
 
@@ -32,7 +34,8 @@ final class Trial {
     private final long allowedBytes;
 
     /** Refuses, before anything is restored, what cannot run here. */
-    Trial(Workspace workspace, Prover.Host host, Settings settings, GuestSpec stored, GuestSpec present) throws IOException, NotProven {
+    Trial(Workspace workspace, Prover.Host host, Settings settings, GuestSpec stored, GuestSpec present)
+            throws IOException, NotProven {
         this.workspace = workspace;
         this.host = host;
         this.settings = settings;
@@ -40,7 +43,8 @@ final class Trial {
         this.copy = new CopySpec(stored, present, host, settings);
         this.user = CopyUser.of(stored);
         Long limit = stored.limits() == null ? null : stored.limits().memoryBytes();
-        long least = stored.machine() == null ? LEAST_MEMORY_BYTES : stored.machine().memoryBytes() + QEMU_MEMORY_BYTES;
+        long least =
+                stored.machine() == null ? LEAST_MEMORY_BYTES : stored.machine().memoryBytes() + QEMU_MEMORY_BYTES;
         this.neededBytes = (limit == null ? least : limit) + OWN_MEMORY_BYTES;
         this.allowedBytes = limit == null ? Long.MAX_VALUE : neededBytes;
         memoryLimit();
@@ -59,10 +63,13 @@ final class Trial {
         hidden.add(workspace.folder().getParent());
         FileView view = new FileView(NamedPaths.of(present, copy.values()), SandboxCommand.runtime(), hidden);
         HostSockets sockets = new HostSockets(view);
-        List<String> mounts = Stream.of(view.arguments(), sockets.arguments(), certificate).flatMap(List::stream).toList();
+        List<String> mounts = Stream.of(view.arguments(), sockets.arguments(), certificate)
+                .flatMap(List::stream)
+                .toList();
         long memory = memoryLimit();
         progress.at("starting the copy", 0, 0);
-        try (Sandbox sandbox = new Sandbox(new SandboxCommand(copy, user, workspace, mounts, workspace.limit(memory), settings))) {
+        try (Sandbox sandbox =
+                new Sandbox(new SandboxCommand(copy, user, workspace, mounts, workspace.limit(memory), settings))) {
             AutoCloseable entrusted = host.entrust(sandbox.handle());
             try {
                 return new Watch(sandbox, view, sockets, memory).untilVerdict(progress);
@@ -76,8 +83,9 @@ final class Trial {
     private long memoryLimit() throws NotProven {
         long spare = host.spareMemory();
         if (neededBytes > spare) {
-            throw new NotProven("the copy needs %s of memory, and this node can spare %s: add memory, or stop a guest for the proof"
-                    .formatted(size(neededBytes), size(spare)));
+            throw new NotProven(
+                    "the copy needs %s of memory, and this node can spare %s: add memory, or stop a guest for the proof"
+                            .formatted(size(neededBytes), size(spare)));
         }
         return Math.min(spare, allowedBytes);
     }
@@ -102,6 +110,7 @@ final class Trial {
         private boolean released;
         /** From the start of the sandbox, and then from that of the copy. */
         private long begun = System.nanoTime();
+
         private long looked = begun;
 
         Watch(Sandbox sandbox, FileView view, HostSockets sockets, long memory) {
@@ -155,8 +164,13 @@ final class Trial {
             List<ProcessEntry> processes = sandbox.processes();
             requireWithinLimits(processes);
             usage.look(processes, since);
-            progress.at("waiting for the copy's answer" + (elapsed.toMinutes() == 0 ? "" : " (" + elapsed.toMinutes() + " min)"), 0, 0);
-            return switch (Patience.after(elapsed, usage.waited(), copy.spec().probe().timing().startWithin())) {
+            progress.at(
+                    "waiting for the copy's answer"
+                            + (elapsed.toMinutes() == 0 ? "" : " (" + elapsed.toMinutes() + " min)"),
+                    0,
+                    0);
+            return switch (Patience.after(
+                    elapsed, usage.waited(), copy.spec().probe().timing().startWithin())) {
                 case WAIT -> Optional.empty();
                 case SILENT -> Optional.of(transcript.silent());
                 case STARVED -> throw busy();
@@ -165,12 +179,12 @@ final class Trial {
 
         private void requireWithinLimits(List<ProcessEntry> processes) throws IOException, NotProven {
             if (Usage.memory(processes, view.scratch()) > memory) {
-                throw new NotProven("the copy took more than the " + size(memory) + " of memory that it may have here: add memory,"
-                        + " or stop a guest for the proof");
+                throw new NotProven("the copy took more than the " + size(memory)
+                        + " of memory that it may have here: add memory," + " or stop a guest for the proof");
             }
             if (workspace.freeBytes() < settings.reserveBytes()) {
-                throw new NotProven("less than " + size(settings.reserveBytes()) + " is left in " + workspace.folder().getParent()
-                        + ": make room there");
+                throw new NotProven("less than " + size(settings.reserveBytes()) + " is left in "
+                        + workspace.folder().getParent() + ": make room there");
             }
             sockets.requireNoNew();
         }

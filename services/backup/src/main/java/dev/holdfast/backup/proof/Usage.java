@@ -21,9 +21,13 @@ final class Usage {
     static long memory(List<ProcessEntry> processes, List<Path> scratch) {
         long bytes = 0;
         for (ProcessEntry process : processes) {
-            bytes += read(Path.of("/proc/" + process.pid(), "smaps_rollup")).lines()
-                    .filter(line -> line.startsWith("Pss_Anon:") || line.startsWith("Pss_Shmem:") || line.startsWith("SwapPss:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10).sum();
+            bytes += read(Path.of("/proc/" + process.pid(), "smaps_rollup"))
+                    .lines()
+                    .filter(line -> line.startsWith("Pss_Anon:")
+                            || line.startsWith("Pss_Shmem:")
+                            || line.startsWith("SwapPss:"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
+                    .sum();
         }
         for (Path folder : processes.isEmpty() ? List.<Path>of() : scratch) {
             File inside = new File("/proc/" + processes.getFirst().pid() + "/root" + folder);

@@ -34,7 +34,8 @@ final class Workspace {
 
     Workspace(Path parent, String node) {
         this.parent = parent.toAbsolutePath().normalize();
-        this.marker = UUID.nameUUIDFromBytes((node + this.parent).getBytes(StandardCharsets.UTF_8)).toString();
+        this.marker = UUID.nameUUIDFromBytes((node + this.parent).getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /** The value of {@link Markers#PROOF}. */
@@ -60,7 +61,8 @@ final class Workspace {
     void create() throws IOException {
         sweep();
         Files.createDirectories(parent);
-        Files.createDirectory(folder(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectory(
+                folder(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.createDirectory(volume());
         Files.createDirectory(given());
     }
@@ -100,9 +102,14 @@ final class Workspace {
             group.get().remove();
         }
         // Not Files.walk: a copy can make folders that are closed, or deeper than a path may be long.
-        Process removing = new ProcessBuilder("/bin/sh", "-c",
-                        "rm -rf -- \"$0\" || { chmod -R u+rwx -- \"$0\"; rm -rf -- \"$0\"; }", folder().toString())
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        Process removing = new ProcessBuilder(
+                        "/bin/sh",
+                        "-c",
+                        "rm -rf -- \"$0\" || { chmod -R u+rwx -- \"$0\"; rm -rf -- \"$0\"; }",
+                        folder().toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         if (removing.onExit().join().exitValue() != 0) {
             throw new IOException("the folder " + folder() + " cannot be deleted: delete it by hand");
         }
@@ -118,7 +125,8 @@ final class Workspace {
         Set<ProcessIdentity> alive = marked();
         while (!alive.isEmpty()) {
             if (System.nanoTime() - end > 0) {
-                throw new IOException("process " + alive.iterator().next().pid() + " of a copy does not end: check this node's disks");
+                throw new IOException("process " + alive.iterator().next().pid()
+                        + " of a copy does not end: check this node's disks");
             }
             alive.forEach(ProcessIdentity::kill);
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
@@ -130,7 +138,9 @@ final class Workspace {
     private Set<ProcessIdentity> marked() {
         ProcessTable table = ProcessTable.read();
         return table.all().stream()
-                .filter(entry -> Markers.valueOf(entry.pid(), Markers.PROOF).filter(marker::equals).isPresent())
+                .filter(entry -> Markers.valueOf(entry.pid(), Markers.PROOF)
+                        .filter(marker::equals)
+                        .isPresent())
                 .flatMap(entry -> Stream.concat(Stream.of(entry), table.descendantsOf(entry.pid()).stream()))
                 .map(ProcessEntry::identity)
                 .collect(Collectors.toCollection(HashSet::new));

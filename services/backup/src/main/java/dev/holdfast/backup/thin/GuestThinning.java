@@ -100,8 +100,10 @@ final class GuestThinning {
         KeepMemory memory = new KeepMemory(settings.state().resolve("keep").resolve(folder.identity()));
         Optional<BackupKeep> longer = memory.longerThan(known.keep());
         if (longer.isPresent() && !settings.acceptShorter().contains(name())) {
-            String reason = "Its keep was " + KeepMemory.text(longer.get()) + " and is now " + KeepMemory.text(known.keep())
-                    + ". Nothing was removed. If you made this change, run this once with --accept-shorter-keep " + name();
+            String reason =
+                    "Its keep was " + KeepMemory.text(longer.get()) + " and is now " + KeepMemory.text(known.keep())
+                            + ". Nothing was removed. If you made this change, run this once with --accept-shorter-keep "
+                            + name();
             return result(Outcome.REFUSED, reason, any -> false, 0);
         }
         if (settings.check()) {
@@ -149,7 +151,8 @@ final class GuestThinning {
         }
         ids.addAll(listed.zvolsOnlyOf(Set.copyOf(ids)));
         int done = 0;
-        for (List<String> batch : ids.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+        for (List<String> batch :
+                ids.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
             done += batch.size();
             progress.accept("removing snapshots, " + done + " of " + ids.size());
             repository.run(Stream.concat(Stream.of("forget"), batch.stream()).toList(), _ -> {});
@@ -174,7 +177,9 @@ final class GuestThinning {
 
     private boolean isToGo(Arrival snapshot) {
         return fate(snapshot) == Fate.REMOVE
-                || (!isKnown(snapshot) && settings.removeUnknown().contains(name()) && !ThinningRule.isRecent(snapshot, now));
+                || (!isKnown(snapshot)
+                        && settings.removeUnknown().contains(name())
+                        && !ThinningRule.isRecent(snapshot, now));
     }
 
     private boolean isKnown(Arrival snapshot) {
@@ -201,7 +206,8 @@ final class GuestThinning {
     }
 
     private Thinned result(Outcome outcome, String reason, Predicate<Arrival> removed, long freed) {
-        List<Snapshot> snapshots = shown().map(each -> new Snapshot(each.id(), each.at(), fate(each), removed.test(each)))
+        List<Snapshot> snapshots = shown().map(
+                        each -> new Snapshot(each.id(), each.at(), fate(each), removed.test(each)))
                 .toList();
         return new Thinned(name(), outcome, reason, snapshots, freed);
     }

@@ -42,7 +42,8 @@ record KeepMemory(Path file) {
 
     /** As in a guest's file. */
     static String text(BackupKeep keep) {
-        return "{daily: " + text(keep.daily()) + ", weekly: " + text(keep.weekly()) + ", monthly: " + text(keep.monthly()) + "}";
+        return "{daily: " + text(keep.daily()) + ", weekly: " + text(keep.weekly()) + ", monthly: "
+                + text(keep.monthly()) + "}";
     }
 
     private static String text(Duration duration) {
@@ -51,7 +52,8 @@ record KeepMemory(Path file) {
 
     private Optional<BackupKeep> read() throws IOException {
         try {
-            List<Duration> parts = Files.readAllLines(file).stream().map(Duration::parse).toList();
+            List<Duration> parts =
+                    Files.readAllLines(file).stream().map(Duration::parse).toList();
             return Optional.of(new BackupKeep(parts.get(0), parts.get(1), parts.get(2)));
         } catch (NoSuchFileException first) {
             return Optional.empty();

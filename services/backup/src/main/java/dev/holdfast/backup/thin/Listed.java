@@ -31,7 +31,8 @@ final class Listed {
                 // No hex digit sorts after g.
                 readable.subMap(digits, digits + "g").values().stream()
                         .filter(zvol -> !Tags.isBackup(zvol) && !known.contains(zvol.id()))
-                        .forEach(zvol -> neededBy.computeIfAbsent(zvol.id(), _ -> new HashSet<>()).add(backup.id()));
+                        .forEach(zvol -> neededBy.computeIfAbsent(zvol.id(), _ -> new HashSet<>())
+                                .add(backup.id()));
             }
         }
     }

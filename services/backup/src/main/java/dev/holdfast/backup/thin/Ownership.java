@@ -13,7 +13,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 record Ownership(int user, int group) {
 
     static Ownership of(Path folder) throws IOException {
-        return new Ownership((int) Files.getAttribute(folder, "unix:uid"), (int) Files.getAttribute(folder, "unix:gid"));
+        return new Ownership(
+                (int) Files.getAttribute(folder, "unix:uid"), (int) Files.getAttribute(folder, "unix:gid"));
     }
 
     /** Follows no link, and leaves the times of arrival as they are. */

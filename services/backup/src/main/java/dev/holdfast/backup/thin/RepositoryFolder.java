@@ -83,7 +83,10 @@ record RepositoryFolder(Path path) {
 
     long bytes() throws IOException {
         try (Stream<Path> all = Files.walk(path)) {
-            return all.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
+            return all.map(Path::toFile)
+                    .filter(File::isFile)
+                    .mapToLong(File::length)
+                    .sum();
         } catch (UncheckedIOException unreadable) {
             throw unreadable.getCause();
         }
@@ -94,10 +97,12 @@ record RepositoryFolder(Path path) {
         if (!Files.exists(path.resolve(folder))) {
             return found;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(path.resolve(folder), file -> isId(file.getFileName().toString()))) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                path.resolve(folder), file -> isId(file.getFileName().toString()))) {
             for (Path file : files) {
                 if (found.size() == MOST_FILES) {
-                    throw new IOException(path.resolve(folder) + " holds more than " + MOST_FILES + " files. Find out who writes them");
+                    throw new IOException(path.resolve(folder) + " holds more than " + MOST_FILES
+                            + " files. Find out who writes them");
                 }
                 add(file, found);
             }
@@ -107,9 +112,11 @@ record RepositoryFolder(Path path) {
 
     private static void add(Path file, List<Arrival> found) throws IOException {
         try {
-            BasicFileAttributes facts = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            BasicFileAttributes facts =
+                    Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (facts.isRegularFile()) {
-                found.add(new Arrival(file.getFileName().toString(), facts.lastModifiedTime().toInstant()));
+                found.add(new Arrival(
+                        file.getFileName().toString(), facts.lastModifiedTime().toInstant()));
             }
         } catch (NoSuchFileException gone) {
             // A lock that its client has removed meanwhile.

@@ -63,7 +63,9 @@ public final class Thinning {
 
     /** The guests that have a repository in that folder. */
     public static List<String> guests(Path served) throws IOException {
-        return RepositoryFolder.below(served).stream().map(RepositoryFolder::guest).toList();
+        return RepositoryFolder.below(served).stream()
+                .map(RepositoryFolder::guest)
+                .toList();
     }
 
     /**
@@ -74,7 +76,13 @@ public final class Thinning {
      */
     public List<Thinned> run(Map<String, Known> known) throws IOException, InterruptedException {
         Reserve reserve = new Reserve(settings.served(), settings.reserveBytes());
-        Target here = new Target("local", settings.served().toAbsolutePath().toString(), settings.password(), null, 0, RunOptions.PERSON);
+        Target here = new Target(
+                "local",
+                settings.served().toAbsolutePath().toString(),
+                settings.password(),
+                null,
+                0,
+                RunOptions.PERSON);
         SortedMap<String, Thinned> results = new TreeMap<>();
         List<GuestThinning> waiting = new ArrayList<>();
         for (RepositoryFolder folder : RepositoryFolder.below(settings.served())) {
@@ -124,7 +132,8 @@ public final class Thinning {
             reserve.restore();
             Space.note(settings.served(), clock.instant());
         } catch (IOException failed) {
-            progress.accept("Warning: cannot write to " + settings.served().resolve("_space") + ": " + failed.getMessage());
+            progress.accept(
+                    "Warning: cannot write to " + settings.served().resolve("_space") + ": " + failed.getMessage());
         }
     }
 }

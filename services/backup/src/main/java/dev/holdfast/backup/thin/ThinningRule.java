@@ -58,7 +58,8 @@ public final class ThinningRule {
         newest(backups, this::hasNotFailed).ifPresent(it -> keep(it, Fate.NEWEST));
         backups.stream().filter(it -> isRecent(it, now)).forEach(it -> keep(it, Fate.RECENT));
         keepOneOfEach(TemporalAdjusters.lastDayOfMonth(), known.keep().monthly(), Fate.MONTHLY);
-        keepOneOfEach(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), Fate.WEEKLY);
+        keepOneOfEach(
+                TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), Fate.WEEKLY);
         keepOneOfEach(day -> day, known.keep().daily(), Fate.DAILY);
         return fates;
     }

@@ -56,21 +56,44 @@ class DiskTest {
 
         assertThat(got).hasBinaryContent(data);
         assertThat(reader.warnings()).isEmpty();
-        assertThat(reader.list(List.of("etc"))).extracting(DiskEntry::path, DiskEntry::kind).containsExactlyInAnyOrder(
-                tuple("etc/fstab", "file"), tuple("etc/link", "link"), tuple("etc/odd \"name\"\n<2>", "file"));
+        assertThat(reader.list(List.of("etc")))
+                .extracting(DiskEntry::path, DiskEntry::kind)
+                .containsExactlyInAnyOrder(
+                        tuple("etc/fstab", "file"), tuple("etc/link", "link"), tuple("etc/odd \"name\"\n<2>", "file"));
         reader.copy(List.of("etc", "odd \"name\"\n<2>"), got);
         assertThat(got).hasContent("odd");
         assertThatThrownBy(() -> reader.copy(List.of("etc", "link"), got)).hasMessageContaining("no link is followed");
-        assertThatThrownBy(() -> reader.copy(List.of("way", "fstab"), got)).hasMessageContaining("/way is no folder (link)");
-        assertThatThrownBy(() -> reader.copy(List.of("etc", "none"), got)).hasMessage("/etc/none is not in this file system");
+        assertThatThrownBy(() -> reader.copy(List.of("way", "fstab"), got))
+                .hasMessageContaining("/way is no folder (link)");
+        assertThatThrownBy(() -> reader.copy(List.of("etc", "none"), got))
+                .hasMessage("/etc/none is not in this file system");
     }
 
     @Test
     void aGptInQcow2IsReadAndAJournalInUseIsNamed() throws Exception {
         table(0, 0xee, 1, 15, 0, 0, 0);
-        put(512, little(92).put("EFI PART".getBytes(StandardCharsets.US_ASCII)).putLong(72, 2).putInt(80, 128).putInt(84, 128).array());
-        put(1024, little(128).putLong(0, 1).putLong(32, SECTORS_IN_MIB).putLong(40, 2L * SECTORS_IN_MIB - 1).array());
-        put(1024 + 256, little(128).putLong(0, 1).putLong(32, 2L * SECTORS_IN_MIB).putLong(40, 10L * SECTORS_IN_MIB - 1).array());
+        put(
+                512,
+                little(92)
+                        .put("EFI PART".getBytes(StandardCharsets.US_ASCII))
+                        .putLong(72, 2)
+                        .putInt(80, 128)
+                        .putInt(84, 128)
+                        .array());
+        put(
+                1024,
+                little(128)
+                        .putLong(0, 1)
+                        .putLong(32, SECTORS_IN_MIB)
+                        .putLong(40, 2L * SECTORS_IN_MIB - 1)
+                        .array());
+        put(
+                1024 + 256,
+                little(128)
+                        .putLong(0, 1)
+                        .putLong(32, 2L * SECTORS_IN_MIB)
+                        .putLong(40, 10L * SECTORS_IN_MIB - 1)
+                        .array());
         put(MIB, "XFSB".getBytes(StandardCharsets.US_ASCII));
         ext4(2);
         run("debugfs", "-w", "-R", "feature needs_recovery", "image?offset=" + 2 * MIB);
@@ -81,7 +104,8 @@ class DiskTest {
 
         assertThat(got).hasBinaryContent(data);
         assertThat(disk.reader(3).warnings()).singleElement().asString().contains("journal is not replayed");
-        assertThatThrownBy(() -> disk.reader(null)).hasMessageContaining("--partition N. The disk has: 1 (XFS, 1 MiB), 3 (ext2-4, 8 MiB)");
+        assertThatThrownBy(() -> disk.reader(null))
+                .hasMessageContaining("--partition N. The disk has: 1 (XFS, 1 MiB), 3 (ext2-4, 8 MiB)");
         assertThatThrownBy(() -> disk.reader(1)).hasMessageContaining("apt-get install guestfish");
     }
 
@@ -89,7 +113,8 @@ class DiskTest {
     void anImageThatNamesABackingFileIsNotOpened() throws Exception {
         run("qemu-img", "create", "-q", "-f", "qcow2", "-b", "image", "-F", "raw", "top.qcow2");
 
-        assertThatThrownBy(() -> Disk.open(image.resolveSibling("top.qcow2"), Disk.Format.QCOW2)).hasMessageContaining("backing file");
+        assertThatThrownBy(() -> Disk.open(image.resolveSibling("top.qcow2"), Disk.Format.QCOW2))
+                .hasMessageContaining("backing file");
     }
 
     @Test
@@ -98,7 +123,8 @@ class DiskTest {
         table(1, 0x83, 1, 2, 0x05, 4, 3);
         table(5, 0x83, 1, 2, 0, 0, 0);
 
-        assertThat(Disk.open(image, Disk.Format.RAW).partitions()).extracting(Partition::number, Partition::offset)
+        assertThat(Disk.open(image, Disk.Format.RAW).partitions())
+                .extracting(Partition::number, Partition::offset)
                 .containsExactly(tuple(5, 2L * MIB), tuple(6, 6L * MIB));
     }
 
@@ -139,13 +165,27 @@ class DiskTest {
         reader.copy(FSTAB, got);
 
         assertThat(got).hasBinaryContent(data);
-        assertThat(reader.list(List.of())).extracting(DiskEntry::path, DiskEntry::kind).containsExactly(tuple("etc", "folder"));
+        assertThat(reader.list(List.of()))
+                .extracting(DiskEntry::path, DiskEntry::kind)
+                .containsExactly(tuple("etc", "folder"));
         assertThatThrownBy(() -> reader.copy(List.of("etc"), got)).hasMessageContaining("no regular file");
     }
 
     private void ext4(int atMib) throws Exception {
-        run("mke2fs", "-q", "-F", "-t", "ext4", "-O", "inline_data", "-d", folder.resolve("files").toString(),
-                "-E", "offset=" + atMib * MIB, "image", "8M");
+        run(
+                "mke2fs",
+                "-q",
+                "-F",
+                "-t",
+                "ext4",
+                "-O",
+                "inline_data",
+                "-d",
+                folder.resolve("files").toString(),
+                "-E",
+                "offset=" + atMib * MIB,
+                "image",
+                "8M");
     }
 
     /** An MBR, or a link of its chain, with two entries: type, beginning and length in MiB. */
@@ -172,9 +212,13 @@ class DiskTest {
 
     private void run(String tool, String... arguments) throws Exception {
         Assumptions.assumeTrue(DiskTool.find(tool).isPresent(), tool + " is not installed");
-        List<String> command = new ArrayList<>(List.of(DiskTool.find(tool).orElseThrow().toString()));
+        List<String> command =
+                new ArrayList<>(List.of(DiskTool.find(tool).orElseThrow().toString()));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).directory(image.getParent().toFile()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(command)
+                .directory(image.getParent().toFile())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
     }

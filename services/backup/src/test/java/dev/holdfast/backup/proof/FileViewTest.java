@@ -29,10 +29,17 @@ class FileViewTest {
         Path settings = file("settings/shop.conf", "rw-r--r--");
         Path evidence = file("evidence/shop.log", "rw-r--r--").getParent();
 
-        FileView view = view(List.of(), folder + "/jdk/bin/java", "-cp", jar + ":" + classes, "--config=" + settings,
-                "--evidence=" + evidence, "--log=" + folder + "/logs/shop.log");
+        FileView view = view(
+                List.of(),
+                folder + "/jdk/bin/java",
+                "-cp",
+                jar + ":" + classes,
+                "--config=" + settings,
+                "--evidence=" + evidence,
+                "--log=" + folder + "/logs/shop.log");
 
-        assertThat(view.shown()).containsExactlyInAnyOrder(java.getParent().getParent(), jar.getParent(), classes, settings);
+        assertThat(view.shown())
+                .containsExactlyInAnyOrder(java.getParent().getParent(), jar.getParent(), classes, settings);
         assertThat(view.scratch()).contains(evidence, folder.resolve("logs"));
         assertThat(view.arguments()).containsSequence("--symlink", folder + "/jdk-25", folder + "/jdk");
     }
@@ -44,7 +51,12 @@ class FileViewTest {
         Path script = file("app/cluster/b/live/x.sh", "rwxr-xr-x");
         Path link = Files.createSymbolicLink(folder.resolve("link"), key);
 
-        FileView view = view(List.of(folder.resolve("app/cluster")), program.toString(), key.toString(), script.toString(), "" + link);
+        FileView view = view(
+                List.of(folder.resolve("app/cluster")),
+                program.toString(),
+                key.toString(),
+                script.toString(),
+                "" + link);
 
         assertThat(view.shows(program)).isTrue();
         assertThat(List.of(key, script)).noneMatch(view::shows);
@@ -59,14 +71,17 @@ class FileViewTest {
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             socket.bind(UnixDomainSocketAddress.of(program.resolveSibling("socket")));
 
-            assertThatThrownBy(sockets::requireNoNew).isInstanceOf(NotProven.class).hasMessageContaining("app/socket appeared");
+            assertThatThrownBy(sockets::requireNoNew)
+                    .isInstanceOf(NotProven.class)
+                    .hasMessageContaining("app/socket appeared");
         }
     }
 
     private FileView view(List<Path> hidden, String... command) throws IOException {
         GuestSpec spec = ProofNode.spec(
                 "name: shop\nport: 80\nprobe: {kind: tcp}\ncommand: ['%s']".formatted(String.join("', '", command)));
-        return new FileView(NamedPaths.of(spec, Starter.values(spec, "a", "/usr/lib/holdfast", null)), List.of(), hidden);
+        return new FileView(
+                NamedPaths.of(spec, Starter.values(spec, "a", "/usr/lib/holdfast", null)), List.of(), hidden);
     }
 
     private Path file(String name, String mode) throws IOException {

@@ -28,7 +28,8 @@ class MachineProofTest {
     @BeforeEach
     void makeNode() throws IOException, InterruptedException {
         ProofNode.assumeSandbox();
-        Assumptions.assumeTrue(QemuProgram.find().isPresent(),
+        Assumptions.assumeTrue(
+                QemuProgram.find().isPresent(),
                 "QEMU is not installed; infra/ci/prepare installs it (apt-get install qemu-system-x86)");
         node = new ProofNode(folder);
     }
@@ -42,7 +43,8 @@ class MachineProofTest {
     @Test
     @Tag("bench")
     void aMachineWithUefiAnswersAtAForwardedPort() throws Exception {
-        assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http").at("10.77.0.50"));
+        assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http")
+                .at("10.77.0.50"));
     }
 
     @Test
@@ -62,10 +64,13 @@ class MachineProofTest {
     }
 
     private void assertProven(GuestSpec spec) throws IOException, InterruptedException {
-        Process making = new ProcessBuilder("../../infra/ci/vm-image").redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process making = new ProcessBuilder("../../infra/ci/vm-image")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         List<String> made = making.inputReader().lines().toList();
         Assumptions.assumeTrue(making.waitFor() == 0, "infra/ci/vm-image made no machine; what it said is above");
-        assertThat(ProofNode.run("cp", "--sparse=always", made.getLast(), node.data + "/system.raw")).isZero();
+        assertThat(ProofNode.run("cp", "--sparse=always", made.getLast(), node.data + "/system.raw"))
+                .isZero();
 
         Proof proof = node.prove(spec);
 

@@ -36,14 +36,28 @@ class PostgresProofTest {
         Assumptions.assumeTrue(Files.exists(INITDB), "PostgreSQL 15 is not installed; infra/ci/prepare installs it");
         Assumptions.assumeTrue(NativeCalls.effectiveUser() == 0, "only root can run a program as postgres");
         node = new ProofNode(folder);
-        example = ProofNode.spec(Files.readString(Path.of("../../infra/examples/postgresql.yaml"))).at("10.77.0.50");
+        example = ProofNode.spec(Files.readString(Path.of("../../infra/examples/postgresql.yaml")))
+                .at("10.77.0.50");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
         Path password = Files.writeString(node.data.resolve("password"), "from-a-file\n");
         ProofNode.run("chown", "-R", "postgres:", node.data.toString());
-        assertThat(ProofNode.run("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", INITDB.toString(), "--no-sync",
-                "--locale=C", "--wal-segsize=1", "--auth=scram-sha-256", "--pwfile=" + password, "-D", node.data + "/data")).isZero();
+        assertThat(ProofNode.run(
+                        "setpriv",
+                        "--reuid=postgres",
+                        "--regid=postgres",
+                        "--clear-groups",
+                        INITDB.toString(),
+                        "--no-sync",
+                        "--locale=C",
+                        "--wal-segsize=1",
+                        "--auth=scram-sha-256",
+                        "--pwfile=" + password,
+                        "-D",
+                        node.data + "/data"))
+                .isZero();
         Files.writeString(node.data.resolve("data/pg_hba.conf"), "host all all samenet scram-sha-256\n");
-        Files.setPosixFilePermissions(Files.move(password, node.cluster.resolve("password")), PosixFilePermissions.fromString("rw-------"));
+        Files.setPosixFilePermissions(
+                Files.move(password, node.cluster.resolve("password")), PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
@@ -56,8 +70,12 @@ class PostgresProofTest {
 
     @Test
     void itAnswersAQueryWithAPasswordFromAFile() throws Exception {
-        Proof proof = node.prove(example.probed(new ProbeSpec.Sql("jdbc:postgresql://${address}:${port}/postgres", "postgres",
-                "secret-file:" + node.cluster.resolve("password"), "SELECT count(*) FROM pg_class", ProbeTiming.DEFAULT)));
+        Proof proof = node.prove(example.probed(new ProbeSpec.Sql(
+                "jdbc:postgresql://${address}:${port}/postgres",
+                "postgres",
+                "secret-file:" + node.cluster.resolve("password"),
+                "SELECT count(*) FROM pg_class",
+                ProbeTiming.DEFAULT)));
 
         assertThat(proof.verdict()).as(proof.detail()).isEqualTo(Verdict.PROVEN);
     }

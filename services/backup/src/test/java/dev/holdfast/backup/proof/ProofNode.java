@@ -38,6 +38,7 @@ final class ProofNode implements Prover.Host, BackupSource {
     final Path proofs;
     /** What the backup holds. */
     final Path data;
+
     final List<ProcessHandle> entrusted = new CopyOnWriteArrayList<>();
     final List<ProcessHandle> takenBack = new CopyOnWriteArrayList<>();
     List<Archive.Listed> listed = List.of(new Archive.Listed(ID, DATA_AT, DATA_AT));
@@ -64,24 +65,31 @@ final class ProofNode implements Prover.Host, BackupSource {
     /** Whoever asks is skipped where no sandbox can be made. */
     static void assumeSandbox() throws IOException, InterruptedException {
         assumeTools();
-        Assumptions.assumeTrue(run("unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true") == 0,
+        Assumptions.assumeTrue(
+                run("unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true") == 0,
                 "this machine allows no namespaces");
     }
 
     static void assumeTools() {
-        Assumptions.assumeTrue(NamedPaths.find("bwrap", SETTINGS.toolPath()).isPresent(),
+        Assumptions.assumeTrue(
+                NamedPaths.find("bwrap", SETTINGS.toolPath()).isPresent(),
                 "bubblewrap is not installed; infra/ci/prepare installs it (apt-get install bubblewrap)");
     }
 
     static int run(String... command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command).directory(new File("/")).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+        return new ProcessBuilder(command)
+                .directory(new File("/"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
     }
 
     static GuestSpec spec(String yaml) {
         return switch (GuestSpecFile.parse("guest.yaml", yaml)) {
             case GuestSpecReading.Accepted accepted -> accepted.spec();
-            case GuestSpecReading.Refused refused -> throw new IllegalArgumentException(refused.problems().toString());
+            case GuestSpecReading.Refused refused ->
+                throw new IllegalArgumentException(refused.problems().toString());
         };
     }
 
@@ -116,7 +124,8 @@ final class ProofNode implements Prover.Host, BackupSource {
         String marker = new Workspace(proofs, node()).marker();
         return ProcessTable.read().all().stream()
                 .filter(entry -> Markers.valueOf(entry.pid(), Markers.PROOF).equals(Optional.of(marker)))
-                .map(ProcessEntry::identity).toList();
+                .map(ProcessEntry::identity)
+                .toList();
     }
 
     void assertNothingIsLeft() throws IOException {
@@ -177,7 +186,8 @@ final class ProofNode implements Prover.Host, BackupSource {
     }
 
     @Override
-    public void restore(Archive.Contents backup, Path folder, Progress heard) throws BackupException, InterruptedException {
+    public void restore(Archive.Contents backup, Path folder, Progress heard)
+            throws BackupException, InterruptedException {
         try {
             restore.into(folder);
         } catch (IOException failed) {

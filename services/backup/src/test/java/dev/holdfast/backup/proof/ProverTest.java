@@ -54,7 +54,8 @@ class ProverTest {
             throw new BackupException(BackupFailure.Kind.DAMAGED, "a pack is missing");
         };
 
-        assertThat(node.prove(SHOP)).extracting(Proof::verdict, Proof::detail, Proof::restoreTook)
+        assertThat(node.prove(SHOP))
+                .extracting(Proof::verdict, Proof::detail, Proof::restoreTook)
                 .containsExactly(Verdict.FAILED, "The backup is damaged: a pack is missing", null);
         assertThat(node.entrusted).isEmpty();
         node.assertNothingIsLeft();
@@ -88,7 +89,9 @@ class ProverTest {
 
     @Test
     void anOlderBackupIsTakenWhereThereIsOne() throws Exception {
-        node.listed = Stream.of("a1", "b1", "b2").map(id -> new Archive.Listed(id, ProofNode.DATA_AT, ProofNode.DATA_AT)).toList();
+        node.listed = Stream.of("a1", "b1", "b2")
+                .map(id -> new Archive.Listed(id, ProofNode.DATA_AT, ProofNode.DATA_AT))
+                .toList();
 
         assertThat(node.prove(SHOP, SHOP, "b1", true).backup()).isEqualTo("a1");
         assertThat(node.prove(SHOP, SHOP, "a", true).backup()).isEqualTo("a1");
@@ -122,8 +125,12 @@ class ProverTest {
 
     @Test
     void whatTheNodeLacksIsNamedWithItsRemedy() throws Exception {
-        assertNotProven(node.prove(ProofNode.script("true", "memory: 2GiB")), "needs 2144 MiB of memory, and this node can spare 2048");
-        assertNotProven(node.prove(ProofNode.script("true", "user: no-such-account")), "does not exist on this node: create it");
+        assertNotProven(
+                node.prove(ProofNode.script("true", "memory: 2GiB")),
+                "needs 2144 MiB of memory, and this node can spare 2048");
+        assertNotProven(
+                node.prove(ProofNode.script("true", "user: no-such-account")),
+                "does not exist on this node: create it");
         node.room = Long.MAX_VALUE;
         assertNotProven(node.prove(SHOP), "make room");
         node.allowedPrograms = List.of("/usr/bin/postgres");
@@ -137,10 +144,14 @@ class ProverTest {
         Path key = Files.writeString(node.cluster.resolve("key"), "the node's own");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         GuestSpec inEnvironment = ProofNode.script("true", "environment: {KEY: 'secret-file:%s'}".formatted(key));
-        GuestSpec inProbe = SHOP.probed(new ProbeSpec.Sql("jdbc:hsqldb:mem:x", "a", "secret-file:" + key, "VALUES 1", ProbeTiming.DEFAULT));
+        GuestSpec inProbe = SHOP.probed(
+                new ProbeSpec.Sql("jdbc:hsqldb:mem:x", "a", "secret-file:" + key, "VALUES 1", ProbeTiming.DEFAULT));
 
-        assertNotProven(node.prove(inEnvironment, SHOP, ProofNode.ID, false), "environment.KEY of the backup names a secret's file");
-        assertNotProven(node.prove(inProbe, SHOP, ProofNode.ID, false), "probe.password of the backup names a secret's file");
+        assertNotProven(
+                node.prove(inEnvironment, SHOP, ProofNode.ID, false),
+                "environment.KEY of the backup names a secret's file");
+        assertNotProven(
+                node.prove(inProbe, SHOP, ProofNode.ID, false), "probe.password of the backup names a secret's file");
     }
 
     @Test
@@ -150,8 +161,16 @@ class ProverTest {
         GuestSpec stored = ProofNode.spec(machine.formatted(Files.createFile(folder.resolve("private"))));
         GuestSpec present = ProofNode.spec(machine.formatted(Files.createFile(folder.resolve("install.iso"))));
 
-        assertThat(new CopySpec(stored, present, node, node.settings).spec().machine().disks()).hasSize(1);
-        assertThat(new CopySpec(present, present, node, node.settings).spec().machine().disks()).hasSize(2);
+        assertThat(new CopySpec(stored, present, node, node.settings)
+                        .spec()
+                        .machine()
+                        .disks())
+                .hasSize(1);
+        assertThat(new CopySpec(present, present, node, node.settings)
+                        .spec()
+                        .machine()
+                        .disks())
+                .hasSize(2);
     }
 
     @Test
@@ -160,7 +179,10 @@ class ProverTest {
         Stream.of("STARTED ", "OUTPUT c2VjcmV0", "SILENT c2VjcmV0", "c2VjcmV0").forEach(transcript::take);
 
         assertThat(transcript.take("UNFIT c2VjcmV0")).isEmpty();
-        assertThat(List.of(transcript.silent(), transcript.ended(), transcript.take("EXITED 1").orElseThrow()))
+        assertThat(List.of(
+                        transcript.silent(),
+                        transcript.ended(),
+                        transcript.take("EXITED 1").orElseThrow()))
                 .noneMatch(outcome -> outcome.detail().contains("c2VjcmV0"));
     }
 
@@ -168,8 +190,10 @@ class ProverTest {
     void anEndThatIsTheNodesFaultIsNoFailure() throws Exception {
         assertThat(verdict("sh: 1: exec: postgres: not found", 127)).isEqualTo(Verdict.NOT_PROVEN);
         assertThat(verdict("", 137)).isEqualTo(Verdict.NOT_PROVEN);
-        assertThat(verdict("could not load \"/etc/shop/key\": Permission denied", 1)).isEqualTo(Verdict.NOT_PROVEN);
-        assertThat(verdict("could not open \"/holdfast/volume/data\": Permission denied", 1)).isEqualTo(Verdict.FAILED);
+        assertThat(verdict("could not load \"/etc/shop/key\": Permission denied", 1))
+                .isEqualTo(Verdict.NOT_PROVEN);
+        assertThat(verdict("could not open \"/holdfast/volume/data\": Permission denied", 1))
+                .isEqualTo(Verdict.FAILED);
         assertThat(verdict("could not open \"base/1\": Permission denied", 1)).isEqualTo(Verdict.FAILED);
         assertThat(verdict("", 0)).isEqualTo(Verdict.FAILED);
     }
@@ -180,7 +204,8 @@ class ProverTest {
         transcript.take("unshare: unshare failed: Operation not permitted");
 
         assertThat(transcript.ended().verdict()).isEqualTo(Verdict.NOT_PROVEN);
-        assertThat(transcript.ended().detail()).contains("Operation not permitted", "the right to make user, mount and network namespaces");
+        assertThat(transcript.ended().detail())
+                .contains("Operation not permitted", "the right to make user, mount and network namespaces");
     }
 
     @Test
@@ -188,14 +213,18 @@ class ProverTest {
         Duration minute = Duration.ofMinutes(1);
 
         assertThat(Patience.after(minute, Duration.ZERO, minute)).isEqualTo(Patience.SILENT);
-        assertThat(Patience.after(minute.multipliedBy(3), Duration.ofSeconds(121), minute)).isEqualTo(Patience.WAIT);
-        assertThat(Patience.after(minute.multipliedBy(3), Duration.ofSeconds(120), minute)).isEqualTo(Patience.SILENT);
-        assertThat(Patience.after(minute.multipliedBy(4), Duration.ofSeconds(181), minute)).isEqualTo(Patience.STARVED);
+        assertThat(Patience.after(minute.multipliedBy(3), Duration.ofSeconds(121), minute))
+                .isEqualTo(Patience.WAIT);
+        assertThat(Patience.after(minute.multipliedBy(3), Duration.ofSeconds(120), minute))
+                .isEqualTo(Patience.SILENT);
+        assertThat(Patience.after(minute.multipliedBy(4), Duration.ofSeconds(181), minute))
+                .isEqualTo(Patience.STARVED);
     }
 
     @Test
     void theProbeOfAMachineComesFromAHostOfItsSmallestNetwork() {
-        assertThat(Stream.of("10.0.0.1", "10.0.0.2", "10.0.0.4", "10.0.0.251", "10.0.0.254").map(CopyNetwork::neighbour))
+        assertThat(Stream.of("10.0.0.1", "10.0.0.2", "10.0.0.4", "10.0.0.251", "10.0.0.254")
+                        .map(CopyNetwork::neighbour))
                 .containsExactly("10.0.0.2", "10.0.0.1", "10.0.0.5", "10.0.0.250", "10.0.0.253");
     }
 

@@ -47,9 +47,13 @@ class RestoredProofTest {
         damageLargestPack(vault.folder().resolve("shop/data"));
         Proof damaged = node.prover().prove(archive, spec, "vault", backup.id(), false, Progress.NONE);
 
-        assertThat(whole).as(whole.detail()).extracting(Proof::verdict, Proof::backup, Proof::dataAt, Proof::bytes)
+        assertThat(whole)
+                .as(whole.detail())
+                .extracting(Proof::verdict, Proof::backup, Proof::dataAt, Proof::bytes)
                 .containsExactly(Verdict.PROVEN, backup.id(), TestBackups.DATA_AT, 300_000L);
-        assertThat(damaged.detail()).startsWith("The backup is damaged").doesNotContain(TestTarget.PASSWORD, "test-only");
+        assertThat(damaged.detail())
+                .startsWith("The backup is damaged")
+                .doesNotContain(TestTarget.PASSWORD, "test-only");
         assertThat(damaged).extracting(Proof::verdict, Proof::backup).containsExactly(Verdict.FAILED, backup.id());
         assertThat(node.entrusted).as("only the whole one was started").hasSize(1);
         assertThat(live.toFile().list()).containsExactly("table");
@@ -59,7 +63,8 @@ class RestoredProofTest {
 
     private static void damageLargestPack(Path data) throws IOException {
         try (Stream<Path> packs = Files.walk(data)) {
-            Path pack = packs.max(Comparator.comparingLong(each -> each.toFile().length())).orElseThrow();
+            Path pack = packs.max(Comparator.comparingLong(each -> each.toFile().length()))
+                    .orElseThrow();
             byte[] bytes = Files.readAllBytes(pack);
             bytes[bytes.length / 2] ^= 1;
             Files.delete(pack);

@@ -82,7 +82,8 @@ class SandboxTest {
                 """));
 
         assertThat(proof.detail()).startsWith("The copy answered the HTTP probe on port 80");
-        assertThat(proof).extracting(Proof::verdict, Proof::backup, Proof::target, Proof::node, Proof::dataAt, Proof::bytes)
+        assertThat(proof)
+                .extracting(Proof::verdict, Proof::backup, Proof::target, Proof::node, Proof::dataAt, Proof::bytes)
                 .containsExactly(Verdict.PROVEN, ProofNode.ID, "vault", "a", ProofNode.DATA_AT, 1000L);
         assertThat(proof).hasNoNullFieldsOrProperties();
         assertThat(node.entrusted).hasSize(1);
@@ -104,7 +105,8 @@ class SandboxTest {
             open(app.resolve("socket"));
             List<String> command = List.of(program.toString(), "" + original.getLocalPort(), evidence.toString());
 
-            Proof proof = node.prove(ProofNode.spec("""
+            Proof proof =
+                    node.prove(ProofNode.spec("""
                     name: shop
                     command: ["%s"]
                     port: %d
@@ -114,14 +116,16 @@ class SandboxTest {
             assertThat(proof.verdict()).as(proof.detail()).isEqualTo(Verdict.PROVEN);
             assertThat(log).hasContent("first run");
             assertThat(app.resolve("written")).doesNotExist();
-            assertThat(new ProcessBuilder(command).start().inputReader().lines()).as("the same outside a sandbox")
+            assertThat(new ProcessBuilder(command).start().inputReader().lines())
+                    .as("the same outside a sandbox")
                     .containsExactly("port", "socket", "folder", "cluster", "evidence");
         }
     }
 
     @Test
     void aCopyThatEndsFailsWithItsLastLinesAndWithoutItsSecrets() throws Exception {
-        GuestSpec spec = ProofNode.script("""
+        GuestSpec spec = ProofNode.script(
+                """
                 seq 100000
                 echo "table is broken, said $KEY and $PASSWORD ($${#KEY})"
                 mkdir -p closed/inner && chmod 0 closed
@@ -131,8 +135,9 @@ class SandboxTest {
         Proof proof = node.prove(spec);
 
         assertThat(proof.verdict()).isEqualTo(Verdict.FAILED);
-        assertThat(proof.detail()).isEqualTo("The copy ended with status 3 before it answered. Its last output: "
-                + "99997 | 99998 | 99999 | 100000 | table is broken, said (masked) and (masked) (14)");
+        assertThat(proof.detail())
+                .isEqualTo("The copy ended with status 3 before it answered. Its last output: "
+                        + "99997 | 99998 | 99999 | 100000 | table is broken, said (masked) and (masked) (14)");
         node.assertNothingIsLeft();
     }
 
@@ -161,7 +166,9 @@ class SandboxTest {
 
         Proof proof = node.prove(ProofNode.script("setsid env -i sleep 1000 & sleep 1000", ""));
 
-        assertThat(proof).extracting(Proof::verdict, Proof::detail).containsExactly(Verdict.NOT_PROVEN, "because node a starts a guest");
+        assertThat(proof)
+                .extracting(Proof::verdict, Proof::detail)
+                .containsExactly(Verdict.NOT_PROVEN, "because node a starts a guest");
         node.assertNothingIsLeft();
     }
 
@@ -195,11 +202,17 @@ class SandboxTest {
     void theCopyDiesWithItsNodeAndTheNextSweepLeavesNothing() throws Exception {
         Process other = otherNode(List.of(), "setsid env -i sleep 1000 & sleep 1000");
         try {
-            assertThat(other.inputReader().lines().anyMatch(line -> line.startsWith("waiting"))).isTrue();
+            assertThat(other.inputReader().lines().anyMatch(line -> line.startsWith("waiting")))
+                    .isTrue();
             List<ProcessHandle> copy = other.descendants().toList();
-            assertThat(copy).anyMatch(process -> process.info().command().orElse("").endsWith("/sleep"));
-            assertThat(copy).noneMatch(process -> Markers.valueOf((int) process.pid(), Markers.MACHINE).isPresent());
-            List<ProcessIdentity> all = copy.stream().flatMap(process -> ProcessIdentity.of((int) process.pid()).stream()).toList();
+            assertThat(copy)
+                    .anyMatch(process -> process.info().command().orElse("").endsWith("/sleep"));
+            assertThat(copy)
+                    .noneMatch(process -> Markers.valueOf((int) process.pid(), Markers.MACHINE)
+                            .isPresent());
+            List<ProcessIdentity> all = copy.stream()
+                    .flatMap(process -> ProcessIdentity.of((int) process.pid()).stream())
+                    .toList();
 
             other.destroyForcibly().waitFor();
 
@@ -219,9 +232,11 @@ class SandboxTest {
     void aSweepEndsTheProcessesOfItsOwnCopiesAlone() throws Exception {
         Workspace workspace = new Workspace(node.proofs, "a");
         workspace.create();
-        Process own = new ProcessBuilder("env", Markers.PROOF + "=" + workspace.marker(), "sh", "-c", "echo; read -r _").start();
+        Process own = new ProcessBuilder("env", Markers.PROOF + "=" + workspace.marker(), "sh", "-c", "echo; read -r _")
+                .start();
         String othersMarker = new Workspace(node.proofs, "b").marker();
-        Process others = new ProcessBuilder("env", Markers.PROOF + "=" + othersMarker, "sh", "-c", "echo; read -r _").start();
+        Process others =
+                new ProcessBuilder("env", Markers.PROOF + "=" + othersMarker, "sh", "-c", "echo; read -r _").start();
         try {
             own.inputReader().readLine();
             others.inputReader().readLine();
@@ -239,18 +254,31 @@ class SandboxTest {
     @Test
     void aNodeThatIsNotRootProvesInAUserNamespace() throws Exception {
         List<String> asUser = List.of("setpriv", "--reuid", "60998", "--regid", "60998", "--clear-groups");
-        Assumptions.assumeTrue(NativeCalls.effectiveUser() == 0, "the other tests show it where they do not run as root");
-        Assumptions.assumeTrue(ProofNode.run(Stream.concat(asUser.stream(), Stream.of("unshare", "-rn", "true"))
-                .toArray(String[]::new)) == 0, "this machine allows its users no namespaces");
+        Assumptions.assumeTrue(
+                NativeCalls.effectiveUser() == 0, "the other tests show it where they do not run as root");
+        Assumptions.assumeTrue(
+                ProofNode.run(Stream.concat(asUser.stream(), Stream.of("unshare", "-rn", "true"))
+                                .toArray(String[]::new))
+                        == 0,
+                "this machine allows its users no namespaces");
         // The class path may lie in a folder that is closed to other users.
         FileView view = new FileView(new NamedPaths(Set.of(), Set.of()), SandboxCommand.runtime(), List.of());
-        List<String> before = new ArrayList<>(List.of("bwrap", "--dev-bind", "/proc", "/proc", "--dev", "/dev", "--cap-add", "ALL"));
+        List<String> before =
+                new ArrayList<>(List.of("bwrap", "--dev-bind", "/proc", "/proc", "--dev", "/dev", "--cap-add", "ALL"));
         before.addAll(view.arguments());
-        before.addAll(List.of("--dir", folder.getParent().toString(), "--bind", folder.toString(), folder.toString(), "--chdir", "/"));
+        before.addAll(List.of(
+                "--dir",
+                folder.getParent().toString(),
+                "--bind",
+                folder.toString(),
+                folder.toString(),
+                "--chdir",
+                "/"));
         before.addAll(asUser);
         ProofNode.run("chown", "-R", "60998", folder.toString());
 
-        Process other = otherNode(before, "mkdir -p closed/inner && chmod 0 closed && ! touch /etc/x /x && touch ready; sleep 1000");
+        Process other = otherNode(
+                before, "mkdir -p closed/inner && chmod 0 closed && ! touch /etc/x /x && touch ready; sleep 1000");
 
         assertThat(other.inputReader().lines().toList()).last().asString().startsWith("PROVEN");
         node.assertNothingIsLeft();
@@ -258,7 +286,10 @@ class SandboxTest {
 
     private Process otherNode(List<String> before, String script) throws IOException {
         List<String> command = new ArrayList<>(before);
-        command.addAll(SmallJvm.command(Path.of(System.getProperty("java.home")), System.getProperty("java.class.path"), ProofNode.class,
+        command.addAll(SmallJvm.command(
+                Path.of(System.getProperty("java.home")),
+                System.getProperty("java.class.path"),
+                ProofNode.class,
                 List.of(folder.toString(), script)));
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }

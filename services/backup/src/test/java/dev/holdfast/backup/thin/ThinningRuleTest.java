@@ -31,9 +31,10 @@ class ThinningRuleTest {
 
         assertThat(kept(BackupKeep.DEFAULT, NOW))
                 .extracting(id -> id.substring(5, 10))
-                .containsExactly(("01-01 02-01 03-01 04-01 05-01 06-01 07-01 08-01 09-01 10-01 11-01 11-03 11-10 11-17 11-24 12-01 12-08 "
-                                + "12-15 12-17 12-18 12-19 12-20 12-21 12-22 12-23 12-24 12-25 12-26 12-27 12-28 12-29 12-30 12-31")
-                        .split(" "));
+                .containsExactly(
+                        ("01-01 02-01 03-01 04-01 05-01 06-01 07-01 08-01 09-01 10-01 11-01 11-03 11-10 11-17 11-24 12-01 12-08 "
+                                        + "12-15 12-17 12-18 12-19 12-20 12-21 12-22 12-23 12-24 12-25 12-26 12-27 12-28 12-29 12-30 12-31")
+                                .split(" "));
     }
 
     @Test
@@ -43,7 +44,8 @@ class ThinningRuleTest {
             add(Instant.parse("2025-12-20T00:00:00Z").plusSeconds(60L * minute), NOT_PROVEN);
         }
 
-        assertThat(kept(BackupKeep.DEFAULT, NOW)).containsExactly(proven, "2025-12-20T00:00:00Z", "2025-12-20T16:39:00Z");
+        assertThat(kept(BackupKeep.DEFAULT, NOW))
+                .containsExactly(proven, "2025-12-20T00:00:00Z", "2025-12-20T16:39:00Z");
     }
 
     @Test
@@ -55,7 +57,9 @@ class ThinningRuleTest {
         year(Duration.ofMinutes(-1), null);
 
         assertThat(kept(BackupKeep.DEFAULT, NOW)).isEqualTo(good);
-        assertThat(fates(BackupKeep.DEFAULT, NOW).values()).filteredOn(Fate.UNKNOWN::equals).hasSize(730);
+        assertThat(fates(BackupKeep.DEFAULT, NOW).values())
+                .filteredOn(Fate.UNKNOWN::equals)
+                .hasSize(730);
     }
 
     @Test
@@ -105,7 +109,8 @@ class ThinningRuleTest {
         add("2026-06-01T00:00:00Z", NOT_PROVEN);
         add("2026-06-01T00:01:00Z", NOT_PROVEN);
 
-        assertThat(fates(NOTHING, NOW).values()).containsExactly(Fate.REMOVE, Fate.RECENT, Fate.RECENT, Fate.RECENT, Fate.NEWEST);
+        assertThat(fates(NOTHING, NOW).values())
+                .containsExactly(Fate.REMOVE, Fate.RECENT, Fate.RECENT, Fate.RECENT, Fate.NEWEST);
     }
 
     @Test

@@ -42,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ThinningTest {
 
     private static final BackupKeep NOTHING = new BackupKeep(Duration.ZERO, Duration.ZERO, Duration.ZERO);
-    private static final BackupKeep THIRTY_YEARS_OF_DAYS = new BackupKeep(Duration.ofDays(30 * 365), Duration.ZERO, Duration.ZERO);
+    private static final BackupKeep THIRTY_YEARS_OF_DAYS =
+            new BackupKeep(Duration.ofDays(30 * 365), Duration.ZERO, Duration.ZERO);
     private static final int DATA_BYTES = 300_000;
 
     private final TestTarget target = TestTarget.create();
@@ -58,7 +59,8 @@ class ThinningTest {
     @Test
     void theGoodBackupsOutliveFalseOnesThatCameAMinuteLater() throws Exception {
         String zvol = add("2024-03-01T02:00:00Z", null, "--tag=holdfast-device");
-        String surplus = add("2024-03-01T02:00:00Z", Verdict.NOT_PROVEN, "--tag=holdfast", "--tag=needs=" + zvol.substring(0, 8));
+        String surplus = add(
+                "2024-03-01T02:00:00Z", Verdict.NOT_PROVEN, "--tag=holdfast", "--tag=needs=" + zvol.substring(0, 8));
         String proven = add("2024-03-01T03:00:00Z", Verdict.PROVEN);
         byte[] provenData = Files.readAllBytes(place.resolve("files/data"));
         String forged = add("2024-03-01T03:01:00Z", null, "--time=2024-03-01 01:00:00", "--tag=needs=" + proven);
@@ -72,7 +74,9 @@ class ThinningTest {
         assertThat(thinned.removed()).extracting(Snapshot::id).containsExactly(surplus);
         assertThat(thinned.unknown()).extracting(Snapshot::id).containsExactly(forged);
         assertThat(thinned.freed()).isGreaterThan(2 * DATA_BYTES);
-        assertThat(repository().snapshots()).extracting(ResticSnapshot::id).containsExactlyInAnyOrder(proven, forged, newest);
+        assertThat(repository().snapshots())
+                .extracting(ResticSnapshot::id)
+                .containsExactlyInAnyOrder(proven, forged, newest);
         ByteArrayOutputStream restored = new ByteArrayOutputStream();
         repository().dump(proven, "/data", restored);
         assertThat(restored.toByteArray()).isEqualTo(provenData);
@@ -100,7 +104,9 @@ class ThinningTest {
         Thinned thinned = thin(NOTHING, false, Set.of(), Set.of("db"));
 
         assertThat(thinned.outcome()).as(thinned.reason()).isEqualTo(Outcome.THINNED);
-        assertThat(repository().snapshots()).extracting(ResticSnapshot::id).containsExactlyInAnyOrder(good, notYetFiled);
+        assertThat(repository().snapshots())
+                .extracting(ResticSnapshot::id)
+                .containsExactlyInAnyOrder(good, notYetFiled);
     }
 
     @Test
@@ -126,16 +132,25 @@ class ThinningTest {
         Path locks = served.resolve("db/locks");
         Path copy = place.resolve("lock");
         List<String> names = new ArrayList<>();
-        assertThatThrownBy(() -> repository().backupStream("disk", List.of(), 1 << 20, stream -> {
-                    // More than a pipe holds: restic reads, so it has its lock.
-                    stream.write(new byte[1 << 19]);
-                    try (Stream<Path> held = Files.list(locks)) {
-                        names.add(held.findFirst().orElseThrow().getFileName().toString());
-                    }
-                    Files.copy(locks.resolve(names.getFirst()), copy);
-                    names.add(outcomeOfThinning().name());
-                    throw new IOException("the node is off");
-                }, Progress.NONE))
+        assertThatThrownBy(() -> repository()
+                        .backupStream(
+                                "disk",
+                                List.of(),
+                                1 << 20,
+                                stream -> {
+                                    // More than a pipe holds: restic reads, so it has its lock.
+                                    stream.write(new byte[1 << 19]);
+                                    try (Stream<Path> held = Files.list(locks)) {
+                                        names.add(held.findFirst()
+                                                .orElseThrow()
+                                                .getFileName()
+                                                .toString());
+                                    }
+                                    Files.copy(locks.resolve(names.getFirst()), copy);
+                                    names.add(outcomeOfThinning().name());
+                                    throw new IOException("the node is off");
+                                },
+                                Progress.NONE))
                 .hasMessageContaining("the node is off");
         assertThat(names.getLast()).isEqualTo("BUSY");
 
@@ -168,9 +183,14 @@ class ThinningTest {
 
         List<Thinned> results = thinning(false, Set.of(), Set.of("stranger")).run(Map.of("broken", known, "db", known));
 
-        assertThat(results).extracting(Thinned::outcome).containsExactly(Outcome.FAILED, Outcome.THINNED, Outcome.LEFT_ALONE);
+        assertThat(results)
+                .extracting(Thinned::outcome)
+                .containsExactly(Outcome.FAILED, Outcome.THINNED, Outcome.LEFT_ALONE);
         assertThat(results).extracting(it -> it.removed().size()).containsExactly(0, 1, 0);
-        assertThat(served.resolve("_space/config")).content().startsWith("{\"free\":").hasSize(128);
+        assertThat(served.resolve("_space/config"))
+                .content()
+                .startsWith("{\"free\":")
+                .hasSize(128);
     }
 
     @Test
@@ -180,7 +200,8 @@ class ThinningTest {
         try {
             add("2024-03-01T02:00:00Z", Verdict.NOT_PROVEN);
             add("2024-03-02T02:00:00Z", Verdict.NOT_PROVEN);
-            assertThat(shell("cp -a " + served.resolve("db") + " " + disk + " && chown -R 65534:65534 " + disk)).isZero();
+            assertThat(shell("cp -a " + served.resolve("db") + " " + disk + " && chown -R 65534:65534 " + disk))
+                    .isZero();
             served = disk;
             thinning(false, Set.of(), Set.of()).run(Map.of());
             assertThat(shell("cat /dev/zero > " + disk.resolve("_filler"))).isNotZero();
@@ -191,7 +212,8 @@ class ThinningTest {
 
             assertThat(thinned.freed()).as(thinned.reason()).isGreaterThan(DATA_BYTES);
             assertThat(disk.resolve("_space/reserve")).isNotEmptyFile();
-            assertThat(shell("test -z \"$(find " + disk + " ! -uid 65534 ! -name _filler)\"")).isZero();
+            assertThat(shell("test -z \"$(find " + disk + " ! -uid 65534 ! -name _filler)\""))
+                    .isZero();
         } finally {
             shell("umount " + disk);
         }
@@ -206,7 +228,8 @@ class ThinningTest {
         random.nextBytes(data);
         Path files = Files.createDirectories(place.resolve("files"));
         Files.write(files.resolve("data"), data);
-        List<String> arguments = Stream.concat(Stream.of(flags), Stream.of("--force", ".")).toList();
+        List<String> arguments =
+                Stream.concat(Stream.of(flags), Stream.of("--force", ".")).toList();
         String id = repository().backup(files, arguments, Progress.NONE).id();
         arrived("snapshots/" + id, Instant.parse(arrival));
         if (verdict != null) {
@@ -216,7 +239,8 @@ class ThinningTest {
     }
 
     private void arrived(String file, Instant at) {
-        assertThat(served.resolve("db").resolve(file).toFile().setLastModified(at.toEpochMilli())).isTrue();
+        assertThat(served.resolve("db").resolve(file).toFile().setLastModified(at.toEpochMilli()))
+                .isTrue();
     }
 
     private Repository repository() {
@@ -237,12 +261,14 @@ class ThinningTest {
 
     private Thinned thin(BackupKeep keep, boolean check, Set<String> shorter, Set<String> unknown)
             throws IOException, InterruptedException {
-        return thinning(check, shorter, unknown).run(Map.of("db", new Known(keep, log))).getFirst();
+        return thinning(check, shorter, unknown)
+                .run(Map.of("db", new Known(keep, log)))
+                .getFirst();
     }
 
     private Thinning thinning(boolean check, Set<String> shorter, Set<String> unknown) {
-        Thinning.Settings settings =
-                new Thinning.Settings(served, TestTarget.PASSWORD, place.resolve("state"), check, shorter, unknown, patience, 1 << 20);
+        Thinning.Settings settings = new Thinning.Settings(
+                served, TestTarget.PASSWORD, place.resolve("state"), check, shorter, unknown, patience, 1 << 20);
         return new Thinning(settings, Clock.systemUTC(), progress);
     }
 
@@ -250,16 +276,21 @@ class ThinningTest {
     private int send(String method, String path, byte[] body) throws IOException, InterruptedException {
         URI address = URI.create(target.target().address().substring("rest:".length()));
         String login = Base64.getEncoder().encodeToString(address.getUserInfo().getBytes(StandardCharsets.UTF_8));
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + address.getPath() + "/" + path))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + address.getPort() + address.getPath() + "/" + path))
                 .header("Authorization", "Basic " + login)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                 .build();
-        try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
         }
     }
 
     private static int shell(String command) throws IOException, InterruptedException {
-        return new ProcessBuilder("sh", "-c", command).redirectError(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+        return new ProcessBuilder("sh", "-c", command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
     }
 }

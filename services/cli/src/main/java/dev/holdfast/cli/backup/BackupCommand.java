@@ -16,9 +16,12 @@ import picocli.CommandLine.Command;
             BackupNow.class,
             BackupProve.class,
             // .
-            BackupList.class, BackupProofs.class,
+            BackupList.class,
+            BackupProofs.class,
             // .
-            BackupRestore.class, BackupLs.class, BackupGet.class,
+            BackupRestore.class,
+            BackupLs.class,
+            BackupGet.class,
             // .
             BackupThin.class,
             BackupSpace.class,

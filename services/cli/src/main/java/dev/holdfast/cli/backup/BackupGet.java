@@ -32,10 +32,16 @@ final class BackupGet extends BackupReading {
     @Parameters(index = "0", paramLabel = "GUEST", description = "The guest whose backup it is.")
     private String guest;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "The file, from the top of the volume or of the disk's file system.")
+    @Parameters(
+            index = "1",
+            paramLabel = "PATH",
+            description = "The file, from the top of the volume or of the disk's file system.")
     private String path;
 
-    @Option(names = "--to", paramLabel = "FILE", description = "The file to write. Default: its name, in the current folder")
+    @Option(
+            names = "--to",
+            paramLabel = "FILE",
+            description = "The file to write. Default: its name, in the current folder")
     private Path to;
 
     @Option(names = "--force", description = "Overwrite that file if it exists.")
@@ -48,7 +54,8 @@ final class BackupGet extends BackupReading {
     public Integer call() {
         PathInBackup wanted = PathInBackup.of(path);
         if (wanted.names().isEmpty()) {
-            throw Failure.badInput("name one file. For all of them use './holdfast backup restore " + guest + " --to FOLDER'");
+            throw Failure.badInput(
+                    "name one file. For all of them use './holdfast backup restore " + guest + " --to FOLDER'");
         }
         Path written = (to == null ? Path.of(wanted.names().getLast()) : to).toAbsolutePath();
         OneFile file = new OneFile(written, force);
@@ -58,13 +65,19 @@ final class BackupGet extends BackupReading {
             long bytes = attempt(() -> isInDisk
                     ? disk.inside(backup, screen(), reader -> file.write(part -> reader.copy(wanted.names(), part)))
                     : fetch(backup, wanted, file));
-            screen().result("Wrote %s (%s) from %s.".formatted(PathInBackup.shown(written.toString()), Size.of(bytes), backup.named()),
-                    backup.fields(guest).and("path", wanted.text()).and("file", written.toString()).and("bytes", bytes));
+            screen().result(
+                            "Wrote %s (%s) from %s."
+                                    .formatted(PathInBackup.shown(written.toString()), Size.of(bytes), backup.named()),
+                            backup.fields(guest)
+                                    .and("path", wanted.text())
+                                    .and("file", written.toString())
+                                    .and("bytes", bytes));
         }
         return ExitCode.OK;
     }
 
-    private long fetch(Chosen backup, PathInBackup wanted, OneFile file) throws BackupException, IOException, InterruptedException {
+    private long fetch(Chosen backup, PathInBackup wanted, OneFile file)
+            throws BackupException, IOException, InterruptedException {
         try (BackupTargetProgress progress = new BackupTargetProgress(screen())) {
             return file.write(part -> backup.archive().get(backup.contents(), wanted.text(), part, progress));
         }

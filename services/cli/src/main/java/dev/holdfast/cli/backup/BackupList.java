@@ -52,17 +52,24 @@ final class BackupList extends Verb {
     @Option(names = "--log-only", description = "Do not ask the target. Shows all backups that the log knows.")
     private boolean logOnly;
 
-    @Option(names = "--wait", paramLabel = "DURATION", description = "How long the target may take for one guest. Default: 15s")
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            description = "How long the target may take for one guest. Default: 15s")
     private String wait = "15s";
 
-    @Option(names = "--from", paramLabel = "FILE", description = "List what the target of this file has. Needs no cluster.")
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "List what the target of this file has. Needs no cluster.")
     private Path from;
 
     private boolean isAnyShown;
 
     @Override
     public Integer call() {
-        Duration patience = DurationText.parse(wait).filter(Duration::isPositive)
+        Duration patience = DurationText.parse(wait)
+                .filter(Duration::isPositive)
                 .orElseThrow(() -> Failure.badInput("--wait '" + wait + "': must be a duration, for example 60s"));
         if (from != null && logOnly) {
             throw Failure.badInput("--from reads no log, and --log-only asks no target. Use one of them");
@@ -98,17 +105,19 @@ final class BackupList extends Verb {
 
     private void ofCluster(BackupTable table) {
         try (ClusterAccess access = access()) {
-            ClusterState state = new StateReader(access).read().map(PresentState::state).orElse(ClusterState.EMPTY);
+            ClusterState state =
+                    new StateReader(access).read().map(PresentState::state).orElse(ClusterState.EMPTY);
             screen().progress("Reading the log...");
             BackupLedger.inParts(access, BackupLedger.Filter.of(guest), part -> show(part, state, table));
             if (isAnyShown) {
                 return;
             }
             if (guest != null && !state.guests().containsKey(guest)) {
-                throw Failure.badInput("no guest '" + guest + "' exists, or ever had a backup. './holdfast status' lists the guests");
+                throw Failure.badInput(
+                        "no guest '" + guest + "' exists, or ever had a backup. './holdfast status' lists the guests");
             }
-            screen().progress((guest == null ? "No guest has backups" : guest + " has no backups") + ". To begin: './holdfast guest set "
-                    + (guest == null ? "GUEST" : guest) + " backup.to=TARGET'");
+            screen().progress((guest == null ? "No guest has backups" : guest + " has no backups")
+                    + ". To begin: './holdfast guest set " + (guest == null ? "GUEST" : guest) + " backup.to=TARGET'");
         }
     }
 
@@ -134,10 +143,12 @@ final class BackupList extends Verb {
     }
 
     private void ofFile(BackupTable table, Target target, Path work) throws BackupException, InterruptedException {
-        screen().progress("Asking " + target.name() + ". Sizes and proofs are on the cluster's log, and are not shown.");
+        screen().progress(
+                        "Asking " + target.name() + ". Sizes and proofs are on the cluster's log, and are not shown.");
         List<String> guests = new Catalogue(target, work).guests();
         if (guest != null && !guests.contains(guest)) {
-            throw Failure.badInput(target.name() + " has no backups of '" + guest + "'. Leave out the name to list all");
+            throw Failure.badInput(
+                    target.name() + " has no backups of '" + guest + "'. Leave out the name to list all");
         }
         if (guests.isEmpty()) {
             screen().progress(target.name() + " has no backups.");
@@ -145,9 +156,10 @@ final class BackupList extends Verb {
         int unread = 0;
         for (String name : guest == null ? guests : List.of(guest)) {
             try {
-                table.print(new Archive(target, name, work).list().stream()
-                        .map(listed -> BackupRow.of(name, target.name(), listed, BackupRow.Known.TARGET_ALONE))
-                        .toList());
+                table.print(new Archive(target, name, work)
+                        .list().stream()
+                                .map(listed -> BackupRow.of(name, target.name(), listed, BackupRow.Known.TARGET_ALONE))
+                                .toList());
             } catch (BackupException failed) {
                 if (failed.kind() == BackupFailure.Kind.UNREACHABLE) {
                     throw failed;
@@ -158,7 +170,8 @@ final class BackupList extends Verb {
             }
         }
         if (unread > 0) {
-            throw Failure.failed("the backups of " + unread + (unread == 1 ? " guest" : " guests") + " could not be listed: see above");
+            throw Failure.failed("the backups of " + unread + (unread == 1 ? " guest" : " guests")
+                    + " could not be listed: see above");
         }
     }
 

@@ -56,10 +56,16 @@ final class BackupLs extends BackupReading {
     @Parameters(index = "0", arity = "0..1", paramLabel = "GUEST", description = "The guest whose backup it is.")
     private String guest;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "A folder or file in it. Default: the top")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "A folder or file in it. Default: the top")
     private String path = "";
 
-    @Option(names = {"-r", "--recursive"}, description = "Also list what is in the folders below. Not with --disk.")
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "Also list what is in the folders below. Not with --disk.")
     private boolean recursive;
 
     @Option(names = "--backups", description = "List the guest's backups as the target has them, not files.")
@@ -84,19 +90,25 @@ final class BackupLs extends BackupReading {
         }
         try (BackupTargetAccess at = openToRead(guest)) {
             if (guest == null) {
-                screen().list(new Listing<String>(name -> Fields.of("guest", name)).column("GUEST", name -> name),
-                        attempt(() -> guestsAt(at)));
+                screen().list(
+                                new Listing<String>(name -> Fields.of("guest", name)).column("GUEST", name -> name),
+                                attempt(() -> guestsAt(at)));
             } else if (backups) {
                 listBackups(attempt(() -> archive(at, guest).list()));
             } else {
                 List<Name> names = attempt(() -> names(choose(at, guest, wish()), wanted));
-                screen().list(NAMES, names.stream().sorted(Comparator.comparing(Name::path)).toList());
+                screen().list(
+                                NAMES,
+                                names.stream()
+                                        .sorted(Comparator.comparing(Name::path))
+                                        .toList());
             }
         }
         return ExitCode.OK;
     }
 
-    private List<Name> names(Chosen backup, PathInBackup wanted) throws BackupException, IOException, InterruptedException {
+    private List<Name> names(Chosen backup, PathInBackup wanted)
+            throws BackupException, IOException, InterruptedException {
         if (disk.isGiven()) {
             return disk.inside(backup, screen(), reader -> reader.list(wanted.names())).stream()
                     .map(each -> new Name(each.path(), each.kind(), each.bytes(), each.mode(), null))
@@ -105,7 +117,8 @@ final class BackupLs extends BackupReading {
         List<Name> names = new ArrayList<>();
         backup.archive().entries(backup.contents(), wanted.text(), recursive, each -> {
             if (names.size() == MOST) {
-                throw Failure.failed("there are more than " + MOST + " names. List a folder further down, or restore with --to FOLDER");
+                throw Failure.failed("there are more than " + MOST
+                        + " names. List a folder further down, or restore with --to FOLDER");
             }
             names.add(new Name(each.path(), each.kind(), each.bytes(), each.mode(), each.modified()));
         });
@@ -113,18 +126,22 @@ final class BackupLs extends BackupReading {
     }
 
     private void listBackups(List<Archive.Listed> listed) {
-        Set<String> onLog = known(guest).orElse(List.of()).stream().map(Choice.Known::id).collect(Collectors.toSet());
+        Set<String> onLog =
+                known(guest).orElse(List.of()).stream().map(Choice.Known::id).collect(Collectors.toSet());
         if (!listed.stream().map(Archive.Listed::id).allMatch(onLog::contains)) {
-            screen().progress("warning: only a log vouches for a backup. Whoever had a node's files could add one, with any time.");
+            screen().progress(
+                            "warning: only a log vouches for a backup. Whoever had a node's files could add one, with any time.");
         }
-        screen().list(new Listing<Archive.Listed>(each -> Fields.of("guest", guest)
-                        .and("id", each.id())
-                        .and("at", each.at())
-                        .and("dataAt", each.dataAt())
-                        .and("knownToLog", onLog.contains(each.id())))
-                .column("BACKUP", each -> Backup.shortId(each.id()))
-                .column("MADE", each -> BackupText.time(each.at()))
-                .column("DATA FROM", each -> BackupText.time(each.dataAt()))
-                .column("ON THE LOG", each -> onLog.contains(each.id()) ? "yes" : null), listed);
+        screen().list(
+                        new Listing<Archive.Listed>(each -> Fields.of("guest", guest)
+                                        .and("id", each.id())
+                                        .and("at", each.at())
+                                        .and("dataAt", each.dataAt())
+                                        .and("knownToLog", onLog.contains(each.id())))
+                                .column("BACKUP", each -> Backup.shortId(each.id()))
+                                .column("MADE", each -> BackupText.time(each.at()))
+                                .column("DATA FROM", each -> BackupText.time(each.dataAt()))
+                                .column("ON THE LOG", each -> onLog.contains(each.id()) ? "yes" : null),
+                        listed);
     }
 }

@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
             "Without --since and --year it covers the last 365 days. './holdfast why DECISION' confirms a receipt.",
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  ./holdfast backup proofs shop-db", "  ./holdfast backup proofs --year 2026 --html proofs-2026.html"})
+        footer = {"  ./holdfast backup proofs shop-db", "  ./holdfast backup proofs --year 2026 --html proofs-2026.html"
+        })
 final class BackupProofs extends Verb {
 
     private static final Duration YEAR = Duration.ofDays(365);
@@ -46,7 +47,10 @@ final class BackupProofs extends Verb {
     @Parameters(paramLabel = "GUEST", arity = "0..1", description = "Show only this guest.")
     private String guest;
 
-    @Option(names = "--since", paramLabel = "WHEN", description = "Begin at WHEN: a duration before now (720h) or a time.")
+    @Option(
+            names = "--since",
+            paramLabel = "WHEN",
+            description = "Begin at WHEN: a duration before now (720h) or a time.")
     private String since;
 
     @Option(names = "--year", paramLabel = "YEAR", description = "Cover this calendar year, in UTC.")
@@ -59,14 +63,18 @@ final class BackupProofs extends Verb {
     public Integer call() {
         Instant now = Instant.now();
         Filter filter = filter(now);
-        if (html != null && (Files.isDirectory(html) || !Files.isDirectory(html.toAbsolutePath().getParent()))) {
+        if (html != null
+                && (Files.isDirectory(html)
+                        || !Files.isDirectory(html.toAbsolutePath().getParent()))) {
             throw Failure.badInput("--html " + html + ": must be a file in a folder that exists");
         }
         ProofReport report;
         try (ClusterAccess access = access()) {
-            ClusterState state = new StateReader(access).read().map(PresentState::state).orElse(ClusterState.EMPTY);
+            ClusterState state =
+                    new StateReader(access).read().map(PresentState::state).orElse(ClusterState.EMPTY);
             screen().progress("Reading the log...");
-            report = ProofReport.of(config().name(), BackupLedger.read(access, filter), state, Secrets.NONE, Instant.now());
+            report = ProofReport.of(
+                    config().name(), BackupLedger.read(access, filter), state, Secrets.NONE, Instant.now());
         }
         if (html == null) {
             show(report, screen());
@@ -115,21 +123,25 @@ final class BackupProofs extends Verb {
 
     private static String totals(ProofReport report) {
         return "Proofs from " + report.period() + ": " + report.count(Proof.Verdict.PROVEN) + " passed, "
-                + report.count(Proof.Verdict.FAILED) + " failed, " + report.count(Proof.Verdict.NOT_PROVEN) + " not tried.";
+                + report.count(Proof.Verdict.FAILED) + " failed, " + report.count(Proof.Verdict.NOT_PROVEN)
+                + " not tried.";
     }
 
     private void write(ProofReport report) {
         try {
             Files.writeString(html, ProofsPage.of(report));
         } catch (IOException failed) {
-            throw Failure.failed("--html " + html + " cannot be written (" + failed.getMessage() + "). Name another file", failed);
+            throw Failure.failed(
+                    "--html " + html + " cannot be written (" + failed.getMessage() + "). Name another file", failed);
         }
-        screen().result("Wrote " + html + ". " + totals(report), Fields.of("file", html.toString())
-                .and("from", report.from())
-                .and("until", report.until())
-                .and("proven", report.count(Proof.Verdict.PROVEN))
-                .and("failed", report.count(Proof.Verdict.FAILED))
-                .and("notProven", report.count(Proof.Verdict.NOT_PROVEN))
-                .and("guestsWithoutBackups", report.without()));
+        screen().result(
+                        "Wrote " + html + ". " + totals(report),
+                        Fields.of("file", html.toString())
+                                .and("from", report.from())
+                                .and("until", report.until())
+                                .and("proven", report.count(Proof.Verdict.PROVEN))
+                                .and("failed", report.count(Proof.Verdict.FAILED))
+                                .and("notProven", report.count(Proof.Verdict.NOT_PROVEN))
+                                .and("guestsWithoutBackups", report.without()));
     }
 }

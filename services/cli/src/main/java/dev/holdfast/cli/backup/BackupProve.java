@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
         footer = {"  ./holdfast backup prove shop-db", "  ./holdfast backup prove shop-db --backup 3f9a1c07"})
 final class BackupProve extends RequestVerb {
 
-    @Option(names = "--backup", paramLabel = "ID", description = "Id of the backup, or its first digits. Default: the newest")
+    @Option(
+            names = "--backup",
+            paramLabel = "ID",
+            description = "Id of the backup, or its first digits. Default: the newest")
     private String backup;
 
     @Override
@@ -28,7 +31,8 @@ final class BackupProve extends RequestVerb {
     static String id(String given, String guest) {
         String id = given.strip().toLowerCase(Locale.ROOT);
         if (!id.matches("[0-9a-f]{4,64}")) {
-            throw Failure.badInput("--backup " + given + ": an id has 4 to 64 hex digits. List them with: ./holdfast backup list " + guest);
+            throw Failure.badInput("--backup " + given
+                    + ": an id has 4 to 64 hex digits. List them with: ./holdfast backup list " + guest);
         }
         return id;
     }

@@ -27,15 +27,26 @@ import picocli.CommandLine.Option;
 /** What the commands that read backups have in common: at which target they look, and which backup they take. */
 abstract class BackupReading extends Verb {
 
-    @Option(names = "--backup", paramLabel = "ID", description = {
-        "The backup, or the first digits of its id. Default: the newest that the log knows and whose proof has not failed"})
+    @Option(
+            names = "--backup",
+            paramLabel = "ID",
+            description = {
+                "The backup, or the first digits of its id. Default: the newest that the log knows and whose proof has not failed"
+            })
     private String backup;
 
-    @Option(names = "--before", paramLabel = "TIME", description = {
-        "Take the newest backup from before this time, as 2026-11-23T10:00:00Z, or 48h for so long ago."})
+    @Option(
+            names = "--before",
+            paramLabel = "TIME",
+            description = {
+                "Take the newest backup from before this time, as 2026-11-23T10:00:00Z, or 48h for so long ago."
+            })
     private String before;
 
-    @Option(names = "--target", paramLabel = "NAME", description = "A target that is set on this machine. Default: that of the guest")
+    @Option(
+            names = "--target",
+            paramLabel = "NAME",
+            description = "A target that is set on this machine. Default: that of the guest")
     private String target;
 
     @Option(names = "--from", paramLabel = "FILE", description = "A target's file, with its address and password.")
@@ -73,7 +84,10 @@ abstract class BackupReading extends Verb {
 
     /** Reads what the log knows of the guest; of all guests for null. */
     final void readLog(ClusterAccess access, String guest) {
-        guests = new StateReader(access).read().map(present -> present.state().guests()).orElse(Map.of());
+        guests = new StateReader(access)
+                .read()
+                .map(present -> present.state().guests())
+                .orElse(Map.of());
         ledger = BackupLedger.read(access, BackupLedger.Filter.of(guest));
     }
 
@@ -84,7 +98,8 @@ abstract class BackupReading extends Verb {
             try (ClusterAccess access = access()) {
                 readLog(access, guest);
             } catch (Failure noLog) {
-                throw Failure.noAnswer(noLog.getMessage() + "\nTo read backups without a cluster, give the target's file with --from FILE");
+                throw Failure.noAnswer(noLog.getMessage()
+                        + "\nTo read backups without a cluster, give the target's file with --from FILE");
             }
         }
         return open(guest);
@@ -99,22 +114,28 @@ abstract class BackupReading extends Verb {
             return BackupTargetAccess.ofFile(from);
         }
         boolean asksLog = target == null && ledger != null && guest != null;
-        return BackupTargetAccess.installed(data(), asksLog ? ledger.policy(guest).map(BackupPolicy::to).orElse(null) : target);
+        return BackupTargetAccess.installed(
+                data(), asksLog ? ledger.policy(guest).map(BackupPolicy::to).orElse(null) : target);
     }
 
-    final Chosen choose(BackupTargetAccess at, String guest, Choice.Wish wish) throws BackupException, InterruptedException {
-        return Chosen.from(archive(at, guest), guest, wish, known(guest).orElse(null)).tell(screen());
+    final Chosen choose(BackupTargetAccess at, String guest, Choice.Wish wish)
+            throws BackupException, InterruptedException {
+        return Chosen.from(archive(at, guest), guest, wish, known(guest).orElse(null))
+                .tell(screen());
     }
 
     /** Empty if no log was read, or it has never known the guest. */
     final Optional<List<Choice.Known>> known(String guest) {
         return Optional.ofNullable(ledger)
-                .map(read -> read.backups(guest).stream().map(BackupReading::known).toList())
+                .map(read ->
+                        read.backups(guest).stream().map(BackupReading::known).toList())
                 .filter(known -> !known.isEmpty() || guests.containsKey(guest));
     }
 
     private static Choice.Known known(BackupLedger.Entry entry) {
-        boolean failed = entry.verdict().filter(proof -> proof.verdict() == Proof.Verdict.FAILED).isPresent();
+        boolean failed = entry.verdict()
+                .filter(proof -> proof.verdict() == Proof.Verdict.FAILED)
+                .isPresent();
         return new Choice.Known(entry.backup().id(), entry.backup().at(), failed);
     }
 

@@ -54,32 +54,50 @@ final class BackupRestore extends BackupReading {
     @Parameters(arity = "0..1", paramLabel = "GUEST", description = "The guest whose backup it is.")
     private String guest;
 
-    @Option(names = "--as", paramLabel = "NAME", description = "As a new guest beside the old one: stopped, and without backups.")
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "As a new guest beside the old one: stopped, and without backups.")
     private String as;
 
-    @Option(names = "--replace", description = "In place of the guest's data, which is kept as a branch. Restarts the guest. Needs --why.")
+    @Option(
+            names = "--replace",
+            description = "In place of the guest's data, which is kept as a branch. Restarts the guest. Needs --why.")
     private boolean replace;
 
-    @Option(names = "--to", paramLabel = "FOLDER", description = "Into a new or empty folder. With --from it needs no cluster.")
+    @Option(
+            names = "--to",
+            paramLabel = "FOLDER",
+            description = "Into a new or empty folder. With --from it needs no cluster.")
     private Path to;
 
     @Option(names = "--all", description = "Bring back every guest of the target that the cluster lacks.")
     private boolean all;
 
-    @Option(names = "--except", paramLabel = "GUEST", description = "With --all: leave this guest out. Can be repeated.")
+    @Option(
+            names = "--except",
+            paramLabel = "GUEST",
+            description = "With --all: leave this guest out. Can be repeated.")
     private List<String> except = List.of();
 
-    @Option(names = "--old-cluster-is-gone", description = "Confirm that the machines which made the backups will never run again.")
+    @Option(
+            names = "--old-cluster-is-gone",
+            description = "Confirm that the machines which made the backups will never run again.")
     private boolean oldClusterIsGone;
 
-    @Option(names = "--node", paramLabel = "NODE", description = {
-        "The node on this host that gets the data: its name, or its folder as FOLDER/NODE."})
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            description = {"The node on this host that gets the data: its name, or its folder as FOLDER/NODE."})
     private String node;
 
     @Option(names = "--address", paramLabel = "IP", description = "With --as: the address of the new guest.")
     private String address;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Change a field of a new guest, as 'guest set' does. Can be repeated.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Change a field of a new guest, as 'guest set' does. Can be repeated.")
     private List<String> assignments = List.of();
 
     @Option(names = "--check", description = "Only show what would be restored.")
@@ -95,15 +113,26 @@ final class BackupRestore extends BackupReading {
     }
 
     private void requireOneWay() {
-        require(Stream.of(as != null, replace, to != null, all).filter(given -> given).count() <= 1,
+        require(
+                Stream.of(as != null, replace, to != null, all)
+                                .filter(given -> given)
+                                .count()
+                        <= 1,
                 "give only one of --as, --replace, --to and --all");
         require(guest != null || all || to != null, "name a guest, or give --all");
-        require(!all || guest == null && wish().id() == null, "--all takes no GUEST and no --backup. Choose backups with --before TIME");
+        require(
+                !all || guest == null && wish().id() == null,
+                "--all takes no GUEST and no --backup. Choose backups with --before TIME");
         require(all || except.isEmpty(), "--except needs --all");
         require(as != null || address == null, "--address needs --as. For other new guests use --set address=IP");
         require(assignments.isEmpty() || !replace && to == null, "--set does not work with --replace or --to");
-        require(as == null || !as.equals(guest), "--as needs another name. To restore in place of " + guest + ", use --replace");
-        require(!replace || spec().commandLine().getParseResult().hasMatchedOption("--why") && !change.why().isBlank(),
+        require(
+                as == null || !as.equals(guest),
+                "--as needs another name. To restore in place of " + guest + ", use --replace");
+        require(
+                !replace
+                        || spec().commandLine().getParseResult().hasMatchedOption("--why")
+                                && !change.why().isBlank(),
                 "--replace needs --why TEXT: the log keeps why the guest went back");
         wish();
     }
@@ -123,7 +152,9 @@ final class BackupRestore extends BackupReading {
                 return ExitCode.OK;
             }
             List<String> guests = guestsAt(at);
-            require(guests.size() == 1, guests.isEmpty() ? "the target has no backups" : "name one guest: " + String.join(", ", guests));
+            require(
+                    guests.size() == 1,
+                    guests.isEmpty() ? "the target has no backups" : "name one guest: " + String.join(", ", guests));
             guest = guests.getFirst();
         }
         return intoFolder();
@@ -136,17 +167,22 @@ final class BackupRestore extends BackupReading {
             }
             readLog(access, guest);
             StateReader reader = new StateReader(access);
-            GuestState present = guest == null ? null : reader.read().map(now -> now.state().guests().get(guest)).orElse(null);
+            GuestState present = guest == null
+                    ? null
+                    : reader.read().map(now -> now.state().guests().get(guest)).orElse(null);
             TargetNode here = TargetNode.find(data(), node == null && replace ? nodeWithData(present) : node);
             Operator operator = change.operator(access);
             FirstStart start = new FirstStart(access, operator, config().reach(), here, screen());
             Site site = new Site(new LoggedCluster(reader, operator, start), config(), here, screen(), this::fetch);
             try (BackupTargetAccess at = open(guest)) {
                 if (as != null) {
-                    new Beside(site, as, address, assignments).run(choose(at, guest, wish()), check).show(screen());
+                    new Beside(site, as, address, assignments)
+                            .run(choose(at, guest, wish()), check)
+                            .show(screen());
                 } else if (replace) {
                     InPlace inPlace = new InPlace(site, guest, InPlace.Patience.USUAL);
-                    inPlace.run(choose(at, guest, inPlace.resuming(wish())), check).show(screen());
+                    inPlace.run(choose(at, guest, inPlace.resuming(wish())), check)
+                            .show(screen());
                 } else {
                     return bringBack(site, at);
                 }
@@ -157,10 +193,12 @@ final class BackupRestore extends BackupReading {
 
     /** A decision maker of the release before would not list the branch, and its journal would then replay differently. */
     private void requireSchemas(ClusterAccess access) {
-        OperatorCommand sample = new OperatorCommand("", "", "", Instant.EPOCH, new OperatorCommand.RequestBackup(guest));
+        OperatorCommand sample =
+                new OperatorCommand("", "", "", Instant.EPOCH, new OperatorCommand.RequestBackup(guest));
         if (!access.codecs().of(TopicCatalogue.OPERATOR_COMMANDS).carriesAllOf(sample)) {
-            throw Failure.failed("the cluster still uses the previous release's schemas. When all nodes run this release, run "
-                    + "'./holdfast schemas register' and try again");
+            throw Failure.failed(
+                    "the cluster still uses the previous release's schemas. When all nodes run this release, run "
+                            + "'./holdfast schemas register' and try again");
         }
     }
 
@@ -179,20 +217,27 @@ final class BackupRestore extends BackupReading {
 
     private int bringBack(Site site, BackupTargetAccess at) throws BackupException, IOException, InterruptedException {
         String target = at.target().name();
-        if (!TargetFile.namesOn(new NodeFolder(site.node().volumes().getParent())).contains(target)) {
-            screen().progress("warning: node %s has no target %s, so backups cannot go on. Run './holdfast backup target set FILE'"
-                    .formatted(site.node().name(), target));
+        if (!TargetFile.namesOn(new NodeFolder(site.node().volumes().getParent()))
+                .contains(target)) {
+            screen().progress(
+                            "warning: node %s has no target %s, so backups cannot go on. Run './holdfast backup target set FILE'"
+                                    .formatted(site.node().name(), target));
         }
-        Comebacks comebacks = new Comebacks(new Comeback(site, target, assignments), screen(),
-                (name, wish) -> choose(at, name, wish), new OldClusterQuestion(oldClusterIsGone)::require);
+        Comebacks comebacks = new Comebacks(
+                new Comeback(site, target, assignments),
+                screen(),
+                (name, wish) -> choose(at, name, wish),
+                new OldClusterQuestion(oldClusterIsGone)::require);
         if (!all) {
             comebacks.one(guest, wish(), check);
             return ExitCode.OK;
         }
         List<String> guests = guestsAt(at);
         require(!guests.isEmpty(), "the target " + target + " has no backups");
-        except.forEach(name -> require(guests.contains(name), "--except " + name + ": the target has " + String.join(", ", guests)));
-        return comebacks.all(guests.stream().filter(name -> !except.contains(name)).toList(), wish(), check);
+        except.forEach(name ->
+                require(guests.contains(name), "--except " + name + ": the target has " + String.join(", ", guests)));
+        return comebacks.all(
+                guests.stream().filter(name -> !except.contains(name)).toList(), wish(), check);
     }
 
     private void fetch(Chosen backup, Path folder) throws BackupException, InterruptedException {

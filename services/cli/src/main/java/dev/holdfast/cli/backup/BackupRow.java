@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * @param entry null if the log does not know it, or was not asked
  * @param keep null if it is not known
  */
-record BackupRow(String guest, String target, String id, Instant dataAt, Instant at, Entry entry, BackupKeep keep, Known known) {
+record BackupRow(
+        String guest, String target, String id, Instant dataAt, Instant at, Entry entry, BackupKeep keep, Known known) {
 
     /** Who knows of a backup. */
     enum Known {
@@ -42,7 +43,8 @@ record BackupRow(String guest, String target, String id, Instant dataAt, Instant
 
     static BackupRow of(Entry entry, BackupKeep keep, Known known) {
         Backup backup = entry.backup();
-        return new BackupRow(entry.guest(), backup.target(), backup.id(), backup.dataAt(), backup.at(), entry, keep, known);
+        return new BackupRow(
+                entry.guest(), backup.target(), backup.id(), backup.dataAt(), backup.at(), entry, keep, known);
     }
 
     static BackupRow of(String guest, String target, Archive.Listed listed, Known known) {
@@ -50,10 +52,13 @@ record BackupRow(String guest, String target, String id, Instant dataAt, Instant
     }
 
     /** What the log and a target know of one guest there. */
-    static List<BackupRow> compared(String guest, String target, List<Entry> entries, BackupKeep keep, List<Archive.Listed> listed) {
-        Map<String, Archive.Listed> left = listed.stream().collect(Collectors.toMap(Archive.Listed::id, one -> one, (one, _) -> one));
+    static List<BackupRow> compared(
+            String guest, String target, List<Entry> entries, BackupKeep keep, List<Archive.Listed> listed) {
+        Map<String, Archive.Listed> left =
+                listed.stream().collect(Collectors.toMap(Archive.Listed::id, one -> one, (one, _) -> one));
         List<BackupRow> rows = new ArrayList<>();
-        entries.forEach(entry -> rows.add(of(entry, keep, left.remove(entry.backup().id()) == null ? Known.GONE : Known.BOTH)));
+        entries.forEach(entry ->
+                rows.add(of(entry, keep, left.remove(entry.backup().id()) == null ? Known.GONE : Known.BOTH)));
         left.values().forEach(strange -> rows.add(of(guest, target, strange, Known.STRANGE)));
         return rows;
     }
@@ -65,9 +70,16 @@ record BackupRow(String guest, String target, String id, Instant dataAt, Instant
                 .column("BACKUP", row -> Backup.shortId(row.id()))
                 .column("DATA OF", row -> BackupText.time(row.dataAt()))
                 .column("AGE", row -> row.dataAt() == null ? null : BackupText.age(row.dataAt(), now))
-                .column("SIZE", row -> row.fromLog(entry -> Size.of(entry.backup().bytes())))
-                .column("ADDED", row -> row.fromLog(entry -> Size.of(entry.backup().added())))
-                .column("PROVEN", row -> row.fromLog(entry -> entry.verdict().map(proof -> proven(proof, now)).orElse("no")))
+                .column(
+                        "SIZE",
+                        row -> row.fromLog(entry -> Size.of(entry.backup().bytes())))
+                .column(
+                        "ADDED",
+                        row -> row.fromLog(entry -> Size.of(entry.backup().added())))
+                .column(
+                        "PROVEN",
+                        row -> row.fromLog(entry ->
+                                entry.verdict().map(proof -> proven(proof, now)).orElse("no")))
                 .column("NOTE", row -> row.known().note);
     }
 
@@ -85,7 +97,8 @@ record BackupRow(String guest, String target, String id, Instant dataAt, Instant
             case LOG_ALONE -> BackupFields.listed(entry, keep, null);
             case GONE -> BackupFields.listed(entry, keep, false);
             case STRANGE -> BackupFields.unknown(guest, target, id, dataAt, at);
-            case TARGET_ALONE -> BackupFields.unknown(guest, target, id, dataAt, at).and("onLog", null);
+            case TARGET_ALONE ->
+                BackupFields.unknown(guest, target, id, dataAt, at).and("onLog", null);
         };
     }
 }

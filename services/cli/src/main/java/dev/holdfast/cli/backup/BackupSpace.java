@@ -47,7 +47,8 @@ final class BackupSpace extends Verb {
     /** The folder's real path. */
     static Path served(Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw Failure.badInput(folder + " is not a folder. Run this at the target, and name the folder that its server serves");
+            throw Failure.badInput(
+                    folder + " is not a folder. Run this at the target, and name the folder that its server serves");
         }
         try {
             return folder.toRealPath();

@@ -63,8 +63,8 @@ final class BackupTable {
 
     /** @param policy null if none is known */
     void show(String guest, List<Entry> entries, BackupPolicy policy) throws InterruptedException {
-        Map<String, List<Entry>> byTarget =
-                entries.stream().collect(Collectors.groupingBy(entry -> entry.backup().target(), TreeMap::new, Collectors.toList()));
+        Map<String, List<Entry>> byTarget = entries.stream()
+                .collect(Collectors.groupingBy(entry -> entry.backup().target(), TreeMap::new, Collectors.toList()));
         if (policy != null) {
             byTarget.putIfAbsent(policy.to(), List.of());
         }
@@ -73,22 +73,28 @@ final class BackupTable {
             rows.addAll(rows(guest, there.getKey(), there.getValue(), policy == null ? null : policy.keep()));
         }
         gone += (int) rows.stream().filter(row -> row.known() == Known.GONE).count();
-        strange += (int) rows.stream().filter(row -> row.known() == Known.STRANGE).count();
+        strange +=
+                (int) rows.stream().filter(row -> row.known() == Known.STRANGE).count();
         print(rows.stream().filter(row -> withGone || row.known() != Known.GONE).toList());
         if (rows.isEmpty()) {
             screen.progress(guest + " has no backup yet.");
         }
     }
 
-    private List<BackupRow> rows(String guest, String target, List<Entry> entries, BackupKeep keep) throws InterruptedException {
-        Optional<List<Archive.Listed>> listed = silent.contains(target) ? Optional.empty() : ask(guest, target, entries.isEmpty());
+    private List<BackupRow> rows(String guest, String target, List<Entry> entries, BackupKeep keep)
+            throws InterruptedException {
+        Optional<List<Archive.Listed>> listed =
+                silent.contains(target) ? Optional.empty() : ask(guest, target, entries.isEmpty());
         if (listed.isEmpty()) {
-            return entries.stream().map(entry -> BackupRow.of(entry, keep, Known.LOG_ALONE)).toList();
+            return entries.stream()
+                    .map(entry -> BackupRow.of(entry, keep, Known.LOG_ALONE))
+                    .toList();
         }
         List<BackupRow> rows = BackupRow.compared(guest, target, entries, keep, listed.get());
         if (!entries.isEmpty() && rows.get(entries.size() - 1).known() == Known.GONE) {
             screen.progress("WARNING: " + target + " does not have the newest backup of " + guest + " ("
-                    + Backup.shortId(entries.getLast().backup().id()) + "). Check the target, then run './holdfast backup now "
+                    + Backup.shortId(entries.getLast().backup().id())
+                    + "). Check the target, then run './holdfast backup now "
                     + guest + "'.");
         }
         return rows;
@@ -120,7 +126,8 @@ final class BackupTable {
 
     private void giveUp(String target, String why) {
         silent.add(target);
-        screen.progress("The list for " + target + " is the log's alone, and may name backups that were thinned out: " + why);
+        screen.progress(
+                "The list for " + target + " is the log's alone, and may name backups that were thinned out: " + why);
     }
 
     /** Oldest first. People get a table for each guest, programs one header. */
@@ -131,7 +138,13 @@ final class BackupTable {
         if (!isEmpty && screen.format() == OutputFormat.TEXT) {
             screen.line("");
         }
-        listing.lines(screen.format(), rows.stream().sorted(Comparator.comparing(BackupRow::at)).toList()).stream()
+        listing
+                .lines(
+                        screen.format(),
+                        rows.stream()
+                                .sorted(Comparator.comparing(BackupRow::at))
+                                .toList())
+                .stream()
                 .skip(!isEmpty && screen.format() == OutputFormat.TSV ? 1 : 0)
                 .forEach(line -> screen.out().println(PlainText.line(line)));
         screen.out().flush();
@@ -141,10 +154,12 @@ final class BackupTable {
     /** Says what was left out, and what the marks mean. */
     void end() {
         if (gone > 0 && !withGone) {
-            screen.progress("Left out: " + BackupText.count(gone, "backup") + " that the target no longer has. --all shows them.");
+            screen.progress("Left out: " + BackupText.count(gone, "backup")
+                    + " that the target no longer has. --all shows them.");
         }
         if (strange > 0) {
-            screen.progress("Not on the log: " + BackupText.count(strange, "snapshot") + ". An earlier cluster, a run that was cut off "
+            screen.progress("Not on the log: " + BackupText.count(strange, "snapshot")
+                    + ". An earlier cluster, a run that was cut off "
                     + "or a stranger made them. Their times can be false.");
         }
     }

@@ -56,7 +56,8 @@ public final class BackupTargetAccess implements AutoCloseable {
             Target fast = target.options().equals(RunOptions.NODE) ? target.with(RunOptions.PERSON) : target;
             return new BackupTargetAccess(fast, Files.createTempDirectory("holdfast-backup-"));
         } catch (IOException unwritable) {
-            throw Failure.failed("cannot make a work folder in " + System.getProperty("java.io.tmpdir") + ": " + Reason.of(unwritable));
+            throw Failure.failed("cannot make a work folder in " + System.getProperty("java.io.tmpdir") + ": "
+                    + Reason.of(unwritable));
         }
     }
 

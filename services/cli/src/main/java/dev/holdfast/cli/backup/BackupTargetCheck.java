@@ -24,7 +24,10 @@ final class BackupTargetCheck extends Verb {
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "An installed target. Default: the only one")
     private String name;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "Check the target in this file instead. Needs no cluster.")
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Check the target in this file instead. Needs no cluster.")
     private Path from;
 
     @Override
@@ -32,15 +35,20 @@ final class BackupTargetCheck extends Verb {
         if (name != null && from != null) {
             throw Failure.badInput("give a target's name or --from, not both");
         }
-        try (BackupTargetAccess access = from != null ? BackupTargetAccess.ofFile(from) : BackupTargetAccess.installed(data(), name)) {
-            BackupTargetReport report = BackupTargetReport.of(access, BackupTargetReport.reach(access, screen()), screen());
-            List<String> others = from != null ? List.of() : BackupTargetNodes.in(data()).without(access.target());
+        try (BackupTargetAccess access =
+                from != null ? BackupTargetAccess.ofFile(from) : BackupTargetAccess.installed(data(), name)) {
+            BackupTargetReport report =
+                    BackupTargetReport.of(access, BackupTargetReport.reach(access, screen()), screen());
+            List<String> others =
+                    from != null ? List.of() : BackupTargetNodes.in(data()).without(access.target());
             String warning = others.isEmpty()
                     ? ""
                     : "\nWarning: its file is missing or different on " + String.join(", ", others)
                             + ". Run: ./holdfast backup target set FILE";
             boolean isWell = report.facts().refusesDeletion() && others.isEmpty();
-            screen().result(report.text(Instant.now()) + warning, report.fields().and("differsOn", others).and("ok", isWell));
+            screen().result(
+                            report.text(Instant.now()) + warning,
+                            report.fields().and("differsOn", others).and("ok", isWell));
             return isWell ? ExitCode.OK : ExitCode.FAILED;
         }
     }

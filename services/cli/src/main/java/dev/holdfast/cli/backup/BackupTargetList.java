@@ -32,7 +32,8 @@ final class BackupTargetList extends Verb {
         List<Installed> installed = BackupTargetNodes.in(data()).installed();
         screen().list(LISTING, installed);
         if (installed.isEmpty()) {
-            screen().progress("No target is set up on this machine, or this user may not read it. Run: ./holdfast backup target set FILE");
+            screen().progress(
+                            "No target is set up on this machine, or this user may not read it. Run: ./holdfast backup target set FILE");
         }
         return ExitCode.OK;
     }
@@ -50,6 +51,8 @@ final class BackupTargetList extends Verb {
     }
 
     private static Long uploadLimit(Installed row) {
-        return row.target() == null || row.target().uploadLimit() == 0 ? null : row.target().uploadLimit();
+        return row.target() == null || row.target().uploadLimit() == 0
+                ? null
+                : row.target().uploadLimit();
     }
 }

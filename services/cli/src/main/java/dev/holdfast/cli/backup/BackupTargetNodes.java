@@ -44,11 +44,16 @@ record BackupTargetNodes(List<NodeFolder> folders) {
         Map<Installed, List<String>> nodes = new LinkedHashMap<>();
         for (NodeFolder folder : folders) {
             for (String name : TargetFile.namesOn(folder)) {
-                nodes.computeIfAbsent(read(folder, name), _ -> new ArrayList<>()).add(nameOf(folder));
+                nodes.computeIfAbsent(read(folder, name), _ -> new ArrayList<>())
+                        .add(nameOf(folder));
             }
         }
         return nodes.entrySet().stream()
-                .map(each -> new Installed(each.getKey().name(), each.getKey().target(), each.getKey().problem(), each.getValue()))
+                .map(each -> new Installed(
+                        each.getKey().name(),
+                        each.getKey().target(),
+                        each.getKey().problem(),
+                        each.getValue()))
                 .sorted(Comparator.comparing(Installed::name))
                 .toList();
     }
@@ -61,9 +66,13 @@ record BackupTargetNodes(List<NodeFolder> folders) {
             throw Failure.badInput("no backup target is set up on this machine, or this user may not read it."
                     + " Name its file with --from FILE, or run: ./holdfast backup target set FILE");
         }
-        List<Installed> named = all.stream().filter(each -> name == null ? names.size() == 1 : each.name().equalsIgnoreCase(name)).toList();
+        List<Installed> named = all.stream()
+                .filter(each -> name == null ? names.size() == 1 : each.name().equalsIgnoreCase(name))
+                .toList();
         if (named.isEmpty()) {
-            throw Failure.badInput((name == null ? "name one of the targets: " : "no target " + name + " on this machine. Its targets: ")
+            throw Failure.badInput((name == null
+                            ? "name one of the targets: "
+                            : "no target " + name + " on this machine. Its targets: ")
                     + String.join(", ", names));
         }
         return named.stream()
@@ -77,7 +86,8 @@ record BackupTargetNodes(List<NodeFolder> folders) {
     List<String> without(Target target) {
         Target asInstalled = target.with(RunOptions.NODE);
         return folders.stream()
-                .filter(folder -> !asInstalled.equals(read(folder, target.name()).target()))
+                .filter(folder ->
+                        !asInstalled.equals(read(folder, target.name()).target()))
                 .map(BackupTargetNodes::nameOf)
                 .toList();
     }
@@ -87,8 +97,8 @@ record BackupTargetNodes(List<NodeFolder> folders) {
             try {
                 TargetFile.install(folder, target);
             } catch (IOException unwritable) {
-                throw Failure.failed("cannot write " + TargetFile.path(folder, target.name()) + ": " + Reason.of(unwritable)
-                        + ". Repeat the command as the node's user");
+                throw Failure.failed("cannot write " + TargetFile.path(folder, target.name()) + ": "
+                        + Reason.of(unwritable) + ". Repeat the command as the node's user");
             }
         }
     }

@@ -55,7 +55,8 @@ public final class BackupTargetProgress implements Progress, AutoCloseable {
 
     private static String amount(long done, long total) {
         if (total > 0) {
-            return ": " + Size.of(done) + " of " + Size.of(total) + " (" + Math.min(100, (long) (100.0 * done / total)) + " %)";
+            return ": " + Size.of(done) + " of " + Size.of(total) + " (" + Math.min(100, (long) (100.0 * done / total))
+                    + " %)";
         }
         return done > 0 ? ": " + Size.of(done) : " ...";
     }

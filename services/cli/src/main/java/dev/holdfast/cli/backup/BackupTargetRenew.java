@@ -31,13 +31,16 @@ final class BackupTargetRenew extends Verb {
             BackupTargetReport.reach(access, screen());
             Catalogue catalogue = new Catalogue(access.target().with(BackupTargetReport.BRIEF), access.work());
             if (!access.call(() -> catalogue.renew(guest))) {
-                throw Failure.failed("target " + access.target() + " still has the repository of " + guest + ". Nothing was changed."
-                        + " To give it up, move its folder away at the target and repeat this command");
+                throw Failure.failed(
+                        "target " + access.target() + " still has the repository of " + guest + ". Nothing was changed."
+                                + " To give it up, move its folder away at the target and repeat this command");
             }
             screen().result(
                             "Target " + access.target() + " has a new repository for " + guest
                                     + ". Make its first backup: ./holdfast backup now " + guest,
-                            Fields.of("name", access.target().name()).and("guest", guest).and("created", true));
+                            Fields.of("name", access.target().name())
+                                    .and("guest", guest)
+                                    .and("created", true));
             return ExitCode.OK;
         }
     }

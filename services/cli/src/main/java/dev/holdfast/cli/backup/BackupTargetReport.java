@@ -18,7 +18,8 @@ import java.util.List;
 record BackupTargetReport(Target target, TargetFacts facts, List<String> guests) {
 
     /** These requests are small, and a person waits for them. */
-    static final RunOptions BRIEF = RunOptions.PERSON.withLimits(Duration.ofSeconds(30), Duration.ofSeconds(3), Duration.ofSeconds(5));
+    static final RunOptions BRIEF =
+            RunOptions.PERSON.withLimits(Duration.ofSeconds(30), Duration.ofSeconds(3), Duration.ofSeconds(5));
 
     /** Needs the catalogue. */
     static BackupTargetReport of(BackupTargetAccess access, TargetFacts facts, Screen screen) {
@@ -32,19 +33,22 @@ record BackupTargetReport(Target target, TargetFacts facts, List<String> guests)
     }
 
     static TargetFacts reach(BackupTargetAccess access, Screen screen) {
-        screen.progress("Asking target " + access.target() + " at " + access.target().place() + " ...");
+        screen.progress(
+                "Asking target " + access.target() + " at " + access.target().place() + " ...");
         return access.call(() -> TargetServer.facts(access.target().with(BRIEF)));
     }
 
     String text(Instant now) {
         List<String> lines = new ArrayList<>();
         lines.add("Target " + target + " answers, the password opens it, and writing works.");
-        lines.add(facts.refusesDeletion()
-                ? "It refuses to delete."
-                : "Warning: it does not refuse to delete. An intruder on a node can destroy all backups."
-                        + " Serve it with: rclone serve restic --append-only");
+        lines.add(
+                facts.refusesDeletion()
+                        ? "It refuses to delete."
+                        : "Warning: it does not refuse to delete. An intruder on a node can destroy all backups."
+                                + " Serve it with: rclone serve restic --append-only");
         if (target.place().matches("http://(?!(127\\.[0-9.]+|localhost|\\[::1])([:/]|$)).*")) {
-            lines.add("Warning: with http the login crosses the network in clear text. The backups are encrypted. Use https if you can.");
+            lines.add(
+                    "Warning: with http the login crosses the network in clear text. The backups are encrypted. Use https if you can.");
         }
         lines.add(room(now));
         lines.add("Guests with a repository: " + (guests.isEmpty() ? "none yet" : String.join(", ", guests)) + ".");
@@ -65,6 +69,7 @@ record BackupTargetReport(Target target, TargetFacts facts, List<String> guests)
             return "Room: not known. To have it noted, run at the target: holdfast backup space FOLDER";
         }
         Duration age = Duration.between(facts.freeAt(), now);
-        return "Room: " + Size.of(facts.freeBytes()) + " free" + (age.toMinutes() < 1 ? "." : ", as noted " + Span.of(age) + " ago.");
+        return "Room: " + Size.of(facts.freeBytes()) + " free"
+                + (age.toMinutes() < 1 ? "." : ", as noted " + Span.of(age) + " ago.");
     }
 }

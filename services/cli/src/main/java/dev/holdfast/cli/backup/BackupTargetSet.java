@@ -32,15 +32,21 @@ import picocli.CommandLine.Parameters;
         footer = "  ./holdfast backup target set vault.yaml")
 final class BackupTargetSet extends Verb {
 
-    private static final String KEEP = "Keep this password outside the cluster. Without it nobody can read the backups, you included.";
+    private static final String KEEP =
+            "Keep this password outside the cluster. Without it nobody can read the backups, you included.";
 
     @Parameters(paramLabel = "FILE", description = "Address and password of the target.")
     private Path file;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What guests call it. Default: 'name' in the file, else the file's name")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "What guests call it. Default: 'name' in the file, else the file's name")
     private String name;
 
-    @Option(names = "--force", description = "Go on although the installed password differs, or the installed target is now empty.")
+    @Option(
+            names = "--force",
+            description = "Go on although the installed password differs, or the installed target is now empty.")
     private boolean force;
 
     @Override
@@ -48,9 +54,10 @@ final class BackupTargetSet extends Verb {
         Target target = read();
         ClusterConfig config = config();
         Path folders = isAnywhere() || NodeHere.find().isEmpty() ? data() : NodeHere.FOLDERS;
-        BackupTargetNodes nodes = new BackupTargetNodes(ReceiversFile.onThisMachine(config, new ClusterFolder(folders)).values().stream()
-                .map(ReceiversFile::node)
-                .toList());
+        BackupTargetNodes nodes =
+                new BackupTargetNodes(ReceiversFile.onThisMachine(config, new ClusterFolder(folders)).values().stream()
+                        .map(ReceiversFile::node)
+                        .toList());
         List<Target> before = nodes.installed().stream()
                 .filter(each -> each.target() != null && each.name().equals(target.name()))
                 .map(BackupTargetNodes.Installed::target)
@@ -60,10 +67,15 @@ final class BackupTargetSet extends Verb {
             boolean created = prepare(access, before);
             BackupTargetReport report = BackupTargetReport.of(access, facts, screen());
             nodes.install(target);
-            List<String> elsewhere = config.nodes().stream().filter(node -> !nodes.names().contains(node)).toList();
+            List<String> elsewhere = config.nodes().stream()
+                    .filter(node -> !nodes.names().contains(node))
+                    .toList();
             screen().result(
                             report.text(Instant.now()) + "\n" + installation(target, nodes, elsewhere),
-                            report.fields().and("created", created).and("installed", nodes.names()).and("elsewhere", elsewhere));
+                            report.fields()
+                                    .and("created", created)
+                                    .and("installed", nodes.names())
+                                    .and("elsewhere", elsewhere));
             return ExitCode.OK;
         }
     }
@@ -85,12 +97,15 @@ final class BackupTargetSet extends Verb {
             access.call(catalogue::guests);
         }
         if (!force && isEmpty && before.stream().anyMatch(old -> old.place().equals(target.place()))) {
-            throw Failure.failed("target " + target + " was set up before, but is empty now. Check that its disk is mounted."
-                    + " If its backups are lost for good, repeat the command with --force");
+            throw Failure.failed(
+                    "target " + target + " was set up before, but is empty now. Check that its disk is mounted."
+                            + " If its backups are lost for good, repeat the command with --force");
         }
         if (!force && before.stream().anyMatch(old -> !old.password().equals(target.password()))) {
-            throw Failure.failed("target " + target + " is installed with another password, which older backups may need."
-                    + " Keep a copy of backup/targets/" + target + ".yaml from a node's folder, then repeat the command with --force");
+            throw Failure.failed(
+                    "target " + target + " is installed with another password, which older backups may need."
+                            + " Keep a copy of backup/targets/" + target
+                            + ".yaml from a node's folder, then repeat the command with --force");
         }
         if (isEmpty) {
             screen().progress("The target is empty. Preparing it ...");
@@ -107,8 +122,9 @@ final class BackupTargetSet extends Verb {
                 ? "No node's folder is on this machine."
                 : "Installed on " + String.join(", ", nodes.names()) + ". A copy of "
                         + TargetFile.path(nodes.folders().getFirst(), target.name()) + " is all that a restore needs.";
-        String rest =
-                elsewhere.isEmpty() ? "" : "\nUnless it is done already, run the same command on " + String.join(", ", elsewhere) + ".";
+        String rest = elsewhere.isEmpty()
+                ? ""
+                : "\nUnless it is done already, run the same command on " + String.join(", ", elsewhere) + ".";
         return done + rest + "\nTo back a guest up, add to its file: backup: {to: " + target + "}";
     }
 }

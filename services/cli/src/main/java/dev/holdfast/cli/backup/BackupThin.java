@@ -16,8 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,8 +70,9 @@ final class BackupThin extends Verb {
     @Option(
             names = "--remove-unknown",
             paramLabel = "GUEST",
-            description = "Also remove this guest's snapshots that the log does not know, if they are older than 24 hours. "
-                    + "Backups of an earlier cluster are among them: use --check first")
+            description =
+                    "Also remove this guest's snapshots that the log does not know, if they are older than 24 hours. "
+                            + "Backups of an earlier cluster are among them: use --check first")
     private Set<String> removeUnknown = new HashSet<>();
 
     @Option(
@@ -79,14 +80,16 @@ final class BackupThin extends Verb {
             paramLabel = "DURATION",
             defaultValue = "31m",
             converter = DurationOption.class,
-            description = "How long to wait for locks. That of a killed backup expires after 30m. Default: ${DEFAULT-VALUE}")
+            description =
+                    "How long to wait for locks. That of a killed backup expires after 30m. Default: ${DEFAULT-VALUE}")
     private Duration patience;
 
     @Option(
             names = "--state",
             paramLabel = "DIR",
             defaultValue = "/var/lib/holdfast-thin",
-            description = "Folder outside FOLDER for each guest's last keep and for work files. Default: ${DEFAULT-VALUE}")
+            description =
+                    "Folder outside FOLDER for each guest's last keep and for work files. Default: ${DEFAULT-VALUE}")
     private Path state;
 
     @Override
@@ -101,10 +104,18 @@ final class BackupThin extends Verb {
                 throw Failure.badInput(folder + " is one guest's repository. Name the folder above it");
             }
             Thinning.Settings settings = new Thinning.Settings(
-                    served, password(), state, check, acceptShorter, removeUnknown, patience, Thinning.DEFAULT_RESERVE_BYTES);
+                    served,
+                    password(),
+                    state,
+                    check,
+                    acceptShorter,
+                    removeUnknown,
+                    patience,
+                    Thinning.DEFAULT_RESERVE_BYTES);
             List<Thinned> results = new Thinning(settings, Clock.systemUTC(), screen()::progress).run(known());
             new ThinnedText(screen()).print(results);
-            boolean troubled = results.stream().anyMatch(it -> it.outcome() == Outcome.FAILED || it.outcome() == Outcome.REFUSED);
+            boolean troubled =
+                    results.stream().anyMatch(it -> it.outcome() == Outcome.FAILED || it.outcome() == Outcome.REFUSED);
             return troubled ? ExitCode.FAILED : ExitCode.OK;
         } catch (IOException failed) {
             throw BackupSpace.failure(failed);
@@ -121,7 +132,8 @@ final class BackupThin extends Verb {
             BackupLedger.inParts(access(), BackupLedger.Filter.ALL, part -> all.putAll(KnownBackups.of(part)));
             return all;
         } catch (Failure noLog) {
-            screen().progress("Nothing was removed: thinning needs the cluster's log. Name the cluster with --data, or give --known FILE.");
+            screen().progress(
+                            "Nothing was removed: thinning needs the cluster's log. Name the cluster with --data, or give --known FILE.");
             throw noLog;
         }
     }

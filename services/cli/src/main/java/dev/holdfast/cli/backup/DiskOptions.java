@@ -18,15 +18,25 @@ import picocli.CommandLine.Option;
 /** Options for a path inside a machine's disk, and the way to it. */
 final class DiskOptions {
 
-    @Option(names = "--disk", paramLabel = "IMAGE", description = {
-        "Look inside this disk image of the volume: ext2-4, FAT or NTFS. The whole image is fetched first."})
+    @Option(
+            names = "--disk",
+            paramLabel = "IMAGE",
+            description = {
+                "Look inside this disk image of the volume: ext2-4, FAT or NTFS. The whole image is fetched first."
+            })
     private String disk;
 
-    @Option(names = "--partition", paramLabel = "N", description = "Partition of that disk. Default: the only one with files")
+    @Option(
+            names = "--partition",
+            paramLabel = "N",
+            description = "Partition of that disk. Default: the only one with files")
     private Integer partition;
 
-    @Option(names = "--scratch", paramLabel = "FOLDER", defaultValue = "/var/tmp", description = {
-        "Where the image is kept meanwhile. Default: ${DEFAULT-VALUE}"})
+    @Option(
+            names = "--scratch",
+            paramLabel = "FOLDER",
+            defaultValue = "/var/tmp",
+            description = {"Where the image is kept meanwhile. Default: ${DEFAULT-VALUE}"})
     private Path scratch;
 
     /** Work with a file system. */
@@ -55,7 +65,9 @@ final class DiskOptions {
             try (BackupTargetProgress progress = new BackupTargetProgress(screen)) {
                 backup.archive().get(backup.contents(), image, file, progress);
             }
-            DiskReader reader = Disk.open(file, format(image, backup.contents().spec().machine())).reader(partition);
+            DiskReader reader = Disk.open(
+                            file, format(image, backup.contents().spec().machine()))
+                    .reader(partition);
             reader.warnings().forEach(warning -> screen.progress("  warning: " + warning));
             return look.at(reader);
         }
@@ -64,7 +76,8 @@ final class DiskOptions {
     /** The disks of a machine are raw, whatever their names. */
     private static Disk.Format format(String image, MachineSpec machine) {
         boolean isOfMachine = machine != null
-                && machine.disks().stream().anyMatch(each -> PathInBackup.of(each.file()).text().equals(image));
+                && machine.disks().stream()
+                        .anyMatch(each -> PathInBackup.of(each.file()).text().equals(image));
         return !isOfMachine && image.toLowerCase(Locale.ROOT).endsWith(".qcow2") ? Disk.Format.QCOW2 : Disk.Format.RAW;
     }
 }

@@ -48,7 +48,8 @@ final class FollowedRequest {
             case BackupEvent.MakeBackup make -> ordered(make.order());
             case BackupEvent.ProveBackup prove -> ordered(prove.order());
             case BackupEvent.BackupWaiting waiting -> say("Waiting: " + waiting.reason());
-            case BackupEvent.BackupOrderWithdrawn withdrawn -> say("Interrupted, and ordered again: " + withdrawn.reason());
+            case BackupEvent.BackupOrderWithdrawn withdrawn ->
+                say("Interrupted, and ordered again: " + withdrawn.reason());
             case BackupEvent.BackupFiled filed -> endIf(filed.commandId(), event);
             case BackupEvent.BackupFailureFiled filed -> endIf(filed.commandId(), event);
             case BackupEvent.ProofFiled filed -> endIf(filed.commandId(), event);
@@ -76,8 +77,11 @@ final class FollowedRequest {
             return;
         }
         Backups backups = state == null ? Backups.NONE : state.backupsOrNone();
-        boolean isOrdered = backups.order() != null && command.equals(backups.order().commandId());
-        if (!isOrdered && (backups.request() == null || !command.equals(backups.request().commandId()))) {
+        boolean isOrdered =
+                backups.order() != null && command.equals(backups.order().commandId());
+        if (!isOrdered
+                && (backups.request() == null
+                        || !command.equals(backups.request().commandId()))) {
             String reason = state == null ? "the guest was removed" : "the log no longer has it";
             end = new BackupEvent.BackupRequestGivenUp(guest, command, reason);
         } else if (backups.order() != null) {
@@ -95,7 +99,8 @@ final class FollowedRequest {
         String work = next.kind() == BackupOrder.Kind.MAKE
                 ? "backs up " + guest + " to " + next.target()
                 : "proves a backup of " + guest + " from " + next.target();
-        String who = command.equals(next.commandId()) ? "Node " + next.node() : "Waiting: node " + next.node() + " first";
+        String who =
+                command.equals(next.commandId()) ? "Node " + next.node() : "Waiting: node " + next.node() + " first";
         say(who + " " + work + ".");
     }
 
@@ -117,7 +122,9 @@ final class FollowedRequest {
         return switch (end) {
             case BackupEvent.BackupFiled filed -> made(filed);
             case BackupEvent.BackupFailureFiled filed ->
-                failed(BackupText.failed(guest, filed.failure()), BackupFields.of(guest, filed.failure()).and("result", "failed"));
+                failed(
+                        BackupText.failed(guest, filed.failure()),
+                        BackupFields.of(guest, filed.failure()).and("result", "failed"));
             case BackupEvent.ProofFiled filed -> receipt(filed.proof());
             case BackupEvent.BackupRequestGivenUp givenUp -> {
                 String reason = Passwords.masked(givenUp.reason());
@@ -134,12 +141,13 @@ final class FollowedRequest {
     private int made(BackupEvent.BackupFiled filed) {
         Backup backup = filed.backup();
         screen.result(
-                BackupText.made(guest, backup) + " Its data is " + BackupText.age(backup.dataAt(), backup.at()) + " old.",
+                BackupText.made(guest, backup) + " Its data is " + BackupText.age(backup.dataAt(), backup.at())
+                        + " old.",
                 BackupFields.of(guest, backup).and("result", "made"));
         screen.progress("This backup is not proven yet. Test it with: ./holdfast backup prove " + guest);
         if (filed.target() != null && !filed.target().refusesDeletion()) {
-            screen.progress(
-                    "Warning: " + backup.target() + " lets nodes delete backups. See: ./holdfast backup target check " + backup.target());
+            screen.progress("Warning: " + backup.target()
+                    + " lets nodes delete backups. See: ./holdfast backup target check " + backup.target());
         }
         return ExitCode.OK;
     }
@@ -147,7 +155,8 @@ final class FollowedRequest {
     private int receipt(Proof proof) {
         screen.result(
                 String.join("\n", BackupText.receipt(guest, proof)),
-                BackupFields.of(guest, proof).and("result", proof.verdict().name().toLowerCase(Locale.ROOT)));
+                BackupFields.of(guest, proof)
+                        .and("result", proof.verdict().name().toLowerCase(Locale.ROOT)));
         return proof.verdict() == Proof.Verdict.PROVEN ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -26,7 +26,8 @@ final class KnownBackups {
         for (String guest : ledger.guests()) {
             Map<String, Verdict> backups = new HashMap<>();
             for (BackupLedger.Entry entry : ledger.backups(guest)) {
-                backups.put(entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
+                backups.put(
+                        entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
             }
             ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups)));
         }
@@ -46,7 +47,8 @@ final class KnownBackups {
                 }
             });
         } catch (IOException unreadable) {
-            throw Failure.badInput("--known " + file + (unreadable instanceof NoSuchFileException ? ": no such file" : ": cannot read it")
+            throw Failure.badInput("--known " + file
+                    + (unreadable instanceof NoSuchFileException ? ": no such file" : ": cannot read it")
                     + ". Write it on a node with './holdfast backup list --all -o json'");
         }
         Map<String, Known> known = new HashMap<>();

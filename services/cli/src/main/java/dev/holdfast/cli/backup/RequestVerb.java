@@ -69,7 +69,8 @@ abstract class RequestVerb extends Verb {
     private void await(FollowedRequest followed, TopicTail tail, StateReader states) {
         long begun = System.nanoTime();
         long stateDue = begun;
-        while (!followed.isOver() && (limit == null || Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) < 0)) {
+        while (!followed.isOver()
+                && (limit == null || Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) < 0)) {
             if (System.nanoTime() - stateDue >= 0) {
                 Optional<PresentState> present = states.read();
                 // The event that ended the request must be read before a state that lacks the request.

@@ -29,13 +29,17 @@ record ThinnedText(Screen screen) {
 
     private static final Listing<Snapshot> SNAPSHOTS = new Listing<Snapshot>(ThinnedText::fields)
             .column("SNAPSHOT", it -> Backup.shortId(it.id()))
-            .column("ARRIVED", it -> it.arrived().truncatedTo(ChronoUnit.SECONDS).toString())
+            .column(
+                    "ARRIVED",
+                    it -> it.arrived().truncatedTo(ChronoUnit.SECONDS).toString())
             .column("FATE", ThinnedText::fate);
 
     void print(List<Thinned> results) {
         screen.list(GUESTS, results);
         if (screen.format() != OutputFormat.TEXT) {
-            results.stream().filter(it -> !it.reason().isEmpty()).forEach(it -> screen.progress(it.guest() + ": " + it.reason()));
+            results.stream()
+                    .filter(it -> !it.reason().isEmpty())
+                    .forEach(it -> screen.progress(it.guest() + ": " + it.reason()));
             return;
         }
         results.forEach(this::details);
@@ -80,7 +84,9 @@ record ThinnedText(Screen screen) {
                 .and("removed", result.removed().size())
                 .and("unknown", result.unknown().size())
                 .and("freed", result.freed())
-                .and("snapshots", result.snapshots().stream().map(ThinnedText::fields).toList());
+                .and(
+                        "snapshots",
+                        result.snapshots().stream().map(ThinnedText::fields).toList());
     }
 
     private static Fields fields(Snapshot snapshot) {

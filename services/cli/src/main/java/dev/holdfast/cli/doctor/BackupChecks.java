@@ -25,9 +25,14 @@ final class BackupChecks {
 
     /** Nothing unless a guest has {@code backup:} and a node's folder is here. */
     static List<Check> onThisMachine(ClusterState state, List<String> nodes, ClusterFolder folder) {
-        List<BackupPolicy> policies =
-                state.guests().values().stream().map(guest -> guest.spec().backup()).filter(Objects::nonNull).toList();
-        List<NodeFolder> here = nodes.stream().map(folder::node).filter(node -> Files.isDirectory(node.volumes())).toList();
+        List<BackupPolicy> policies = state.guests().values().stream()
+                .map(guest -> guest.spec().backup())
+                .filter(Objects::nonNull)
+                .toList();
+        List<NodeFolder> here = nodes.stream()
+                .map(folder::node)
+                .filter(node -> Files.isDirectory(node.volumes()))
+                .toList();
         return of(policies, here, Objects.requireNonNullElse(System.getenv("PATH"), ""));
     }
 
@@ -42,7 +47,11 @@ final class BackupChecks {
         if (policies.stream().anyMatch(policy -> policy.prove() != null)) {
             checks.add(program("bubblewrap", "bwrap", where, path, "proves no backups"));
         }
-        policies.stream().map(BackupPolicy::to).distinct().sorted().forEach(target -> here.forEach(node -> checks.add(file(node, target))));
+        policies.stream()
+                .map(BackupPolicy::to)
+                .distinct()
+                .sorted()
+                .forEach(target -> here.forEach(node -> checks.add(file(node, target))));
         return checks;
     }
 
@@ -52,21 +61,34 @@ final class BackupChecks {
                 .map(folder -> Path.of(folder, program))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();
-        return found.map(file -> Check.ok(name, where, file.toString(), "installed")).orElseGet(() -> Check.warn(
-                name, where, program + " is not installed, so this machine " + without, "installed", "run 'apt-get install " + name + "'"));
+        return found.map(file -> Check.ok(name, where, file.toString(), "installed"))
+                .orElseGet(() -> Check.warn(
+                        name,
+                        where,
+                        program + " is not installed, so this machine " + without,
+                        "installed",
+                        "run 'apt-get install " + name + "'"));
     }
 
     private static Check file(NodeFolder node, String target) {
         String limit = "installed on every node";
         if (Files.notExists(TargetFile.path(node, target))) {
-            return Check.warn("backup-target", name(node), "the file of target " + target + " is missing", limit,
+            return Check.warn(
+                    "backup-target",
+                    name(node),
+                    "the file of target " + target + " is missing",
+                    limit,
                     "run './holdfast backup target set FILE --name " + target + "' on this machine");
         }
         try {
             TargetFile.ofNode(node, target);
             return Check.ok("backup-target", name(node), "the file of target " + target + " is installed", limit);
         } catch (BackupException unusable) {
-            return Check.warn("backup-target", name(node), unusable.getMessage(), limit,
+            return Check.warn(
+                    "backup-target",
+                    name(node),
+                    unusable.getMessage(),
+                    limit,
                     "install it again with './holdfast backup target set FILE --name " + target + "'");
         }
     }
@@ -77,7 +99,9 @@ final class BackupChecks {
 
     /** A forecast that leaves out thinning is a note at most. */
     static Check room(TargetRoom room) {
-        String measured = ("target " + room.target() + ": " + room.space() + ". " + room.forecast()).strip().replaceFirst("\\.$", "");
+        String measured = ("target " + room.target() + ": " + room.space() + ". " + room.forecast())
+                .strip()
+                .replaceFirst("\\.$", "");
         boolean isShort = room.weeks() != null && room.weeks() < FEW_WEEKS;
         String advice = isShort ? "run './holdfast backup thin' at the target, or give it more space" : "";
         return Check.note("backup-space", Check.CLUSTER, measured, room.notesNoSpace() ? TargetRoom.REMEDY : advice);

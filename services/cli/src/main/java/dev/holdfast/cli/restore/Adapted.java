@@ -21,7 +21,8 @@ record Adapted(GuestSpec spec, List<String> notes) {
     }
 
     Adapted with(GuestSpec changed, String note) {
-        return new Adapted(changed, Stream.concat(notes.stream(), Stream.of(note)).toList());
+        return new Adapted(
+                changed, Stream.concat(notes.stream(), Stream.of(note)).toList());
     }
 
     /** With assignments as {@code guest set} takes them. */
@@ -40,13 +41,18 @@ record Adapted(GuestSpec spec, List<String> notes) {
         List<String> targets = spec.replication().targets();
         boolean fits = Stream.of(rules.allowed(), rules.preferred(), targets).allMatch(nodes::containsAll);
         if (!fits) {
-            return with(set(List.of("nodes.allowed=", "nodes.preferred=", "replication.targets=")).spec(),
+            return with(
+                    set(List.of("nodes.allowed=", "nodes.preferred=", "replication.targets="))
+                            .spec(),
                     "Its rules name nodes that this cluster lacks (nodes.allowed %s, nodes.preferred %s, replication.targets %s). "
-                            .formatted(rules.allowed(), rules.preferred(), targets) + "They are left out; set new ones with 'guest set'.");
+                                    .formatted(rules.allowed(), rules.preferred(), targets)
+                            + "They are left out; set new ones with 'guest set'.");
         }
         if (!rules.allows(first) || !spec.replication().isTarget(first)) {
-            throw Failure.badInput("%s may not run on node %s (nodes.allowed %s, replication.targets %s). Restore it on one of its nodes, "
-                    .formatted(spec.name(), first, rules.allowed(), targets) + "or add --set nodes.allowed= --set replication.targets=");
+            throw Failure.badInput(
+                    "%s may not run on node %s (nodes.allowed %s, replication.targets %s). Restore it on one of its nodes, "
+                                    .formatted(spec.name(), first, rules.allowed(), targets)
+                            + "or add --set nodes.allowed= --set replication.targets=");
         }
         return this;
     }
@@ -54,8 +60,10 @@ record Adapted(GuestSpec spec, List<String> notes) {
     Adapted onStorage(VolumeKind kept) {
         return spec.volume().isMetBy(kept)
                 ? this
-                : with(set(List.of("volume=")).spec(), "It asked for 'volume: %s', and this cluster has '%s'. That field is left out."
-                        .formatted(lower(spec.volume()), lower(kept)));
+                : with(
+                        set(List.of("volume=")).spec(),
+                        "It asked for 'volume: %s', and this cluster has '%s'. That field is left out."
+                                .formatted(lower(spec.volume()), lower(kept)));
     }
 
     /** The files that its {@code secret-file:} values name, and that do not exist. */
@@ -74,7 +82,9 @@ record Adapted(GuestSpec spec, List<String> notes) {
 
     /** Allowed on these nodes alone. */
     static GuestSpec tied(GuestSpec spec, List<String> allowed, List<String> preferred) {
-        return new Adapted(spec).set(List.of("nodes.allowed=" + allowed, "nodes.preferred=" + preferred)).spec();
+        return new Adapted(spec)
+                .set(List.of("nodes.allowed=" + allowed, "nodes.preferred=" + preferred))
+                .spec();
     }
 
     private static String lower(VolumeKind kind) {

@@ -34,14 +34,29 @@ public final class Beside {
             return added(backup, there.spec(), List.of());
         }
         Adapted copy = site.fit(
-                new CopySpec(backup.contents().spec(), site.config().reach(), state.guests().values()).named(name, address), assignments);
+                new CopySpec(
+                                backup.contents().spec(),
+                                site.config().reach(),
+                                state.guests().values())
+                        .named(name, address),
+                assignments);
         site.requireFree(name, state);
         if (check) {
-            return new Outcome(Outcome.Result.PLANNED, backup, name, node, "%s would be added on %s, stopped, at %s. Nothing was changed."
-                    .formatted(name, node, place(copy.spec())), copy.notes());
+            return new Outcome(
+                    Outcome.Result.PLANNED,
+                    backup,
+                    name,
+                    node,
+                    "%s would be added on %s, stopped, at %s. Nothing was changed."
+                            .formatted(name, node, place(copy.spec())),
+                    copy.notes());
         }
         try (Staging staging = new Staging(site.node(), name)) {
-            staging.stage(RestoreNote.Purpose.COPY, backup.choice().id(), null, folder -> site.fetcher().fetch(backup, folder));
+            staging.stage(
+                    RestoreNote.Purpose.COPY,
+                    backup.choice().id(),
+                    null,
+                    folder -> site.fetcher().fetch(backup, folder));
             if (site.cluster().guest(name).isPresent()) {
                 throw exists();
             }
@@ -52,9 +67,12 @@ public final class Beside {
 
     /** The answer to the last step may have been lost. */
     private void requireThisCopy(GuestState there, Chosen backup) throws IOException {
-        boolean isThisCopy = there.lastWriter() == null && Staging.note(site.node(), name)
-                .filter(note -> note.purpose() == RestoreNote.Purpose.COPY && note.whole() && note.backup().equals(backup.choice().id()))
-                .isPresent();
+        boolean isThisCopy = there.lastWriter() == null
+                && Staging.note(site.node(), name)
+                        .filter(note -> note.purpose() == RestoreNote.Purpose.COPY
+                                && note.whole()
+                                && note.backup().equals(backup.choice().id()))
+                        .isPresent();
         if (!isThisCopy) {
             throw exists();
         }
@@ -65,11 +83,18 @@ public final class Beside {
     }
 
     private Outcome added(Chosen backup, GuestSpec spec, List<String> notes) {
-        return new Outcome(Outcome.Result.ADDED, backup, name, site.node().name(), """
+        String source = backup.named();
+        String node = site.node().name();
+        return new Outcome(
+                Outcome.Result.ADDED,
+                backup,
+                name,
+                site.node().name(),
+                """
                 %1$s is added from %2$s. It is stopped on %3$s, will listen at %4$s, and is not backed up.
                 Start it with: ./holdfast guest start %1$s
-                After it has run, allow other nodes with: ./holdfast guest set %1$s nodes.allowed="""
-                .formatted(name, backup.named(), site.node().name(), place(spec)), notes);
+                After it has run, allow other nodes with: ./holdfast guest set %1$s nodes.allowed=""".formatted(name, source, node, place(spec)),
+                notes);
     }
 
     private static String place(GuestSpec spec) {

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
  */
 public record Choice(String id, boolean knownToLog, List<String> notes) {
 
-    private static final String UNVOUCHED = "No log vouches for this backup. Whoever had a node's files could have added it, with any "
-            + "time and any command. After an attack, take an older one with --before TIME or --backup ID, and check its data.";
+    private static final String UNVOUCHED =
+            "No log vouches for this backup. Whoever had a node's files could have added it, with any "
+                    + "time and any command. After an attack, take an older one with --before TIME or --backup ID, and check its data.";
 
     /** What a person asked for; each may be null. */
     public record Wish(String id, Instant before) {
@@ -52,37 +53,50 @@ public record Choice(String id, boolean knownToLog, List<String> notes) {
         if (known != null) {
             return newestKnown(guest, wish, listed, known);
         }
-        Archive.Listed newest = listed.reversed().stream().filter(each -> wish.allows(each.at())).findFirst()
+        Archive.Listed newest = listed.reversed().stream()
+                .filter(each -> wish.allows(each.at()))
+                .findFirst()
                 .orElseThrow(() -> Failure.failed("%s has no backup from before %s. Its oldest is from %s"
-                        .formatted(guest, BackupText.time(wish.before()), BackupText.time(listed.getFirst().at()))));
+                        .formatted(
+                                guest,
+                                BackupText.time(wish.before()),
+                                BackupText.time(listed.getFirst().at()))));
         return new Choice(newest.id(), false, List.of(UNVOUCHED));
     }
 
     private static Choice named(String guest, String digits, List<Archive.Listed> listed, List<Known> known) {
         String beginning = digits.toLowerCase(Locale.ROOT);
-        List<String> ids = listed.stream().map(Archive.Listed::id).filter(id -> id.startsWith(beginning)).toList();
+        List<String> ids = listed.stream()
+                .map(Archive.Listed::id)
+                .filter(id -> id.startsWith(beginning))
+                .toList();
         if (ids.size() != 1 || beginning.isEmpty()) {
             throw Failure.badInput("--backup %s: %s of %s has such an id. %s"
                     .formatted(digits, ids.isEmpty() ? "no backup" : "more than one backup", guest, listing(guest)));
         }
-        Optional<Known> entry = known.stream().filter(each -> each.id().equals(ids.getFirst())).findFirst();
+        Optional<Known> entry =
+                known.stream().filter(each -> each.id().equals(ids.getFirst())).findFirst();
         if (entry.isEmpty()) {
             return new Choice(ids.getFirst(), false, List.of(UNVOUCHED));
         }
-        return new Choice(ids.getFirst(), true, entry.get().proofFailed() ? List.of("The proof of this backup FAILED.") : List.of());
+        return new Choice(
+                ids.getFirst(),
+                true,
+                entry.get().proofFailed() ? List.of("The proof of this backup FAILED.") : List.of());
     }
 
     private static Choice newestKnown(String guest, Wish wish, List<Archive.Listed> listed, List<Known> known) {
         Set<String> there = listed.stream().map(Archive.Listed::id).collect(Collectors.toSet());
         List<Known> passedOver = new ArrayList<>();
-        for (Known each : known.reversed().stream().filter(each -> wish.allows(each.at())).toList()) {
+        for (Known each :
+                known.reversed().stream().filter(each -> wish.allows(each.at())).toList()) {
             if (there.contains(each.id()) && !each.proofFailed()) {
                 return new Choice(each.id(), true, whyPassedOver(passedOver));
             }
             passedOver.add(each);
         }
         throw Failure.failed("the log knows no backup of %s%s that is at the target and has not failed its proof. "
-                .formatted(guest, wish.before() == null ? "" : " from before " + BackupText.time(wish.before()))
+                        .formatted(guest, wish.before() == null ? "" : " from before " + BackupText.time(wish.before()))
                 + "To take another one, name it with --backup ID. " + listing(guest));
     }
 

@@ -22,8 +22,13 @@ public record Chosen(String guest, Archive archive, Archive.Contents contents, C
 
     /** Says which it is and how old its data is. */
     public Chosen tell(Screen screen) {
-        screen.progress("%s: backup %s, data from %s (%s old), %s".formatted(guest, shortId(), BackupText.time(contents.dataAt()),
-                BackupText.age(contents.dataAt(), Instant.now()), Size.of(contents.bytes())));
+        screen.progress("%s: backup %s, data from %s (%s old), %s"
+                .formatted(
+                        guest,
+                        shortId(),
+                        BackupText.time(contents.dataAt()),
+                        BackupText.age(contents.dataAt(), Instant.now()),
+                        Size.of(contents.bytes())));
         choice.notes().forEach(note -> screen.progress("  warning: " + note));
         return this;
     }

@@ -46,7 +46,11 @@ public final class Comeback {
         }
         return Staging.note(site.node(), guest)
                 .filter(note -> note.purpose() == RestoreNote.Purpose.RETURN && note.whole())
-                .filter(_ -> there.get().spec().nodes().allowed().equals(List.of(site.node().name())))
+                .filter(_ -> there.get()
+                        .spec()
+                        .nodes()
+                        .allowed()
+                        .equals(List.of(site.node().name())))
                 .map(note -> new Choice.Wish(note.backup(), null));
     }
 
@@ -64,20 +68,27 @@ public final class Comeback {
             site.requireFree(backup.guest(), state);
         } else {
             // Somebody may have mended it since it was added.
-            GuestSpec mended = Adapted.tied(there.spec(), fitted.spec().nodes().allowed(), fitted.spec().nodes().preferred());
+            GuestSpec mended = Adapted.tied(
+                    there.spec(),
+                    fitted.spec().nodes().allowed(),
+                    fitted.spec().nodes().preferred());
             fitted = new Adapted(mended.requested(RequestedState.STARTED), fitted.notes()).set(assignments);
         }
         List<String> missing = fitted.missingSecrets(file -> Files.exists(Path.of(file)));
         if (!missing.isEmpty()) {
-            throw Failure.failed("%s reads passwords from %s. Backups do not hold such files. Put them on every node with mode 600, then "
-                    .formatted(backup.guest(), String.join(", ", missing)) + "run this command again");
+            throw Failure.failed(
+                    "%s reads passwords from %s. Backups do not hold such files. Put them on every node with mode 600, then "
+                                    .formatted(backup.guest(), String.join(", ", missing))
+                            + "run this command again");
         }
         return new Plan(backup, fitted.spec(), fitted.notes());
     }
 
     private GuestSpec backedUpHere(GuestSpec spec) {
         BackupPolicy policy = spec.backup();
-        return policy == null ? spec : spec.backedUp(new BackupPolicy(target, policy.every(), policy.keep(), policy.prove()));
+        return policy == null
+                ? spec
+                : spec.backedUp(new BackupPolicy(target, policy.every(), policy.keep(), policy.prove()));
     }
 
     /** The names of the other clusters whose guests would start here for the first time. It refuses if one of them still answers. */
@@ -103,7 +114,11 @@ public final class Comeback {
         Chosen backup = plan.backup();
         try (Staging staging = new Staging(site.node(), name)) {
             if (site.cluster().guest(name).isEmpty()) {
-                staging.stage(RestoreNote.Purpose.RETURN, backup.choice().id(), null, folder -> site.fetcher().fetch(backup, folder));
+                staging.stage(
+                        RestoreNote.Purpose.RETURN,
+                        backup.choice().id(),
+                        null,
+                        folder -> site.fetcher().fetch(backup, folder));
                 // A restore can take hours.
                 requireOldClustersSilent(List.of(plan));
                 requireAbsent(name, staging);
@@ -131,6 +146,12 @@ public final class Comeback {
     private Outcome outcome(Outcome.Result result, Plan plan, String sentence) {
         String name = plan.spec().name();
         String node = site.node().name();
-        return new Outcome(result, plan.backup(), name, node, sentence.formatted(name, node, plan.backup().named()), plan.notes());
+        return new Outcome(
+                result,
+                plan.backup(),
+                name,
+                node,
+                sentence.formatted(name, node, plan.backup().named()),
+                plan.notes());
     }
 }

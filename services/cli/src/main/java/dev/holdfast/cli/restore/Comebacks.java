@@ -41,9 +41,11 @@ public final class Comebacks {
     }
 
     /** One that the cluster has already is refused. */
-    public void one(String guest, Choice.Wish wish, boolean check) throws BackupException, IOException, InterruptedException {
-        Choice.Wish taken = comeback.wishFor(guest, wish).orElseThrow(() -> Failure.badInput(
-                "guest " + guest + " exists. Restore beside it with --as NAME, or in its place with --replace --why TEXT"));
+    public void one(String guest, Choice.Wish wish, boolean check)
+            throws BackupException, IOException, InterruptedException {
+        Choice.Wish taken = comeback.wishFor(guest, wish)
+                .orElseThrow(() -> Failure.badInput("guest " + guest
+                        + " exists. Restore beside it with --as NAME, or in its place with --replace --why TEXT"));
         Comeback.Plan plan = comeback.plan(chooser.choose(guest, taken));
         confirm(List.of(plan), check);
         carryOut(plan, check);
@@ -58,7 +60,9 @@ public final class Comebacks {
                 if (taken.isPresent()) {
                     plans.add(comeback.plan(chooser.choose(guest, taken.get())));
                 } else {
-                    screen.result(guest + " exists, and is left as it is.", Fields.of("guest", guest).and("result", "exists"));
+                    screen.result(
+                            guest + " exists, and is left as it is.",
+                            Fields.of("guest", guest).and("result", "exists"));
                 }
             });
         }
@@ -69,7 +73,8 @@ public final class Comebacks {
         if (failed.isEmpty()) {
             return ExitCode.OK;
         }
-        screen.progress("holdfast: not restored: " + String.join(", ", failed) + ". Fix the causes above, then run this command again");
+        screen.progress("holdfast: not restored: " + String.join(", ", failed)
+                + ". Fix the causes above, then run this command again");
         return ExitCode.FAILED;
     }
 
@@ -96,6 +101,8 @@ public final class Comebacks {
 
     private void fail(String guest, String reason) {
         failed.add(guest);
-        screen.result(guest + " FAILED: " + reason, Fields.of("guest", guest).and("result", "failed").and("reason", reason));
+        screen.result(
+                guest + " FAILED: " + reason,
+                Fields.of("guest", guest).and("result", "failed").and("reason", reason));
     }
 }

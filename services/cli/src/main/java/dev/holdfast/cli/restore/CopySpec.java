@@ -43,7 +43,9 @@ final class CopySpec {
         this.original = original;
         this.reach = reach;
         this.guests = guests;
-        Stream.concat(Stream.of(original), guests.stream().map(GuestState::spec)).flatMap(CopySpec::ports).forEach(taken::add);
+        Stream.concat(Stream.of(original), guests.stream().map(GuestState::spec))
+                .flatMap(CopySpec::ports)
+                .forEach(taken::add);
     }
 
     /**
@@ -57,30 +59,51 @@ final class CopySpec {
         boolean sharesAddress = address == null && !(reach instanceof Net);
         GuestSpec copy;
         try {
-            copy = new GuestSpec(name, original.command(), original.environment(), original.volume(), address,
-                    sharesAddress ? freePortFor(original.port()) : original.port(), original.probe(), original.restart(),
-                    original.replication(), original.maxDataLoss(), RequestedState.STOPPED, original.nodes(), original.stopGrace(),
-                    original.drill(), address == null ? null : original.network(), original.runAs(), original.limits(),
-                    machine(sharesAddress), null);
+            copy = new GuestSpec(
+                    name,
+                    original.command(),
+                    original.environment(),
+                    original.volume(),
+                    address,
+                    sharesAddress ? freePortFor(original.port()) : original.port(),
+                    original.probe(),
+                    original.restart(),
+                    original.replication(),
+                    original.maxDataLoss(),
+                    RequestedState.STOPPED,
+                    original.nodes(),
+                    original.stopGrace(),
+                    original.drill(),
+                    address == null ? null : original.network(),
+                    original.runAs(),
+                    original.limits(),
+                    machine(sharesAddress),
+                    null);
         } catch (InvalidGuestSpec invalid) {
             throw Failure.badInput(invalid.getMessage());
         }
-        return new Adapted(new GuestAddresses(reach, guests).addressed(copy.address() == null ? free(copy) : copy), notes());
+        return new Adapted(
+                new GuestAddresses(reach, guests).addressed(copy.address() == null ? free(copy) : copy), notes());
     }
 
     /** The original may have been removed, and be added again. */
     private GuestSpec free(GuestSpec copy) {
         List<GuestState> all = new ArrayList<>(guests);
-        all.addAll(Fold.apply(ClusterState.EMPTY, new GuestEvent.GuestDeclared(original.name(), original)).guests().values());
+        all.addAll(Fold.apply(ClusterState.EMPTY, new GuestEvent.GuestDeclared(original.name(), original))
+                .guests()
+                .values());
         return new GuestAddresses(reach, all).addressed(copy);
     }
 
     private void requireOwn(String address) {
         if (address == null && isBridged()) {
-            throw Failure.badInput(original.name() + " is on a bridge and has its address inside. Give the copy another one with "
-                    + "--address IP. It gets a new MAC, for which your DHCP server can hand out that address");
+            throw Failure.badInput(
+                    original.name() + " is on a bridge and has its address inside. Give the copy another one with "
+                            + "--address IP. It gets a new MAC, for which your DHCP server can hand out that address");
         }
-        if (address != null && (address.equals(original.address()) || guests.stream().anyMatch(g -> address.equals(g.spec().address())))) {
+        if (address != null
+                && (address.equals(original.address())
+                        || guests.stream().anyMatch(g -> address.equals(g.spec().address())))) {
             throw Failure.badInput("--address " + address + " belongs to another guest. Give the copy its own");
         }
     }
@@ -93,11 +116,22 @@ final class CopySpec {
         List<MachineNetwork> cards = new ArrayList<>();
         for (MachineNetwork card : machine.network()) {
             Map<String, Integer> forward = new HashMap<>();
-            card.forward().forEach((port, inside) -> forward.put(movesPorts ? "" + freePortFor(Integer.parseInt(port)) : port, inside));
+            card.forward()
+                    .forEach((port, inside) ->
+                            forward.put(movesPorts ? "" + freePortFor(Integer.parseInt(port)) : port, inside));
             cards.add(new MachineNetwork(card.bridge(), forward, null, card.model()));
         }
-        return new MachineSpec(machine.memoryBytes(), machine.cpus(), machine.cpu(), machine.type(), machine.firmware(), machine.disks(),
-                cards, machine.agent(), machine.clock(), machine.accelerator());
+        return new MachineSpec(
+                machine.memoryBytes(),
+                machine.cpus(),
+                machine.cpu(),
+                machine.type(),
+                machine.firmware(),
+                machine.disks(),
+                cards,
+                machine.agent(),
+                machine.clock(),
+                machine.accelerator());
     }
 
     /** Far from the original's port, which has its neighbours: 5432 becomes 15432. */
@@ -113,35 +147,49 @@ final class CopySpec {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
-        moved.forEach((from, to) -> notes.add("The copy uses the address of its node, and port %d in place of %d.".formatted(to, from)));
+        moved.forEach((from, to) ->
+                notes.add("The copy uses the address of its node, and port %d in place of %d.".formatted(to, from)));
         if (isBridged()) {
-            notes.add("The copy is on the same bridge, with a new MAC. If an address is fixed inside the machine, the copy will take the "
-                    + "address of " + original.name() + ". Then stop that guest first, and change the address with 'guest console'.");
+            notes.add(
+                    "The copy is on the same bridge, with a new MAC. If an address is fixed inside the machine, the copy will take the "
+                            + "address of " + original.name()
+                            + ". Then stop that guest first, and change the address with 'guest console'.");
         }
-        List<String> fixed = Stream.concat(Stream.ofNullable(original.address()), moved.keySet().stream().map(String::valueOf))
+        List<String> fixed = Stream.concat(
+                        Stream.ofNullable(original.address()),
+                        moved.keySet().stream().map(String::valueOf))
                 .filter(this::isWrittenOut)
                 .toList();
         if (!fixed.isEmpty()) {
-            notes.add("Its command, environment, probe or hook names " + String.join(" and ", fixed) + " of the original. Change that to "
+            notes.add("Its command, environment, probe or hook names " + String.join(" and ", fixed)
+                    + " of the original. Change that to "
                     + "${address} or ${port} with 'guest set' before you start the copy.");
         }
         return notes;
     }
 
     private boolean isWrittenOut(String value) {
-        String probe = original.probe() instanceof ProbeSpec.Sql sql ? sql.url() : original.probe().toString();
-        String text = original.command() + " " + original.environment().values() + " " + probe + " " + original.replication().hook();
-        return Pattern.compile("(?<![\\d.])" + Pattern.quote(value) + "(?!\\d)").matcher(text).find();
+        String probe = original.probe() instanceof ProbeSpec.Sql sql
+                ? sql.url()
+                : original.probe().toString();
+        String text = original.command() + " " + original.environment().values() + " " + probe + " "
+                + original.replication().hook();
+        return Pattern.compile("(?<![\\d.])" + Pattern.quote(value) + "(?!\\d)")
+                .matcher(text)
+                .find();
     }
 
     private boolean isBridged() {
-        return original.machine() != null && original.machine().network().stream().anyMatch(card -> card.bridge() != null);
+        return original.machine() != null
+                && original.machine().network().stream().anyMatch(card -> card.bridge() != null);
     }
 
     private static Stream<Integer> ports(GuestSpec spec) {
-        return Stream.concat(Stream.of(spec.port()), Stream.ofNullable(spec.machine())
-                .flatMap(machine -> machine.network().stream())
-                .flatMap(card -> card.forward().keySet().stream())
-                .map(Integer::valueOf));
+        return Stream.concat(
+                Stream.of(spec.port()),
+                Stream.ofNullable(spec.machine())
+                        .flatMap(machine -> machine.network().stream())
+                        .flatMap(card -> card.forward().keySet().stream())
+                        .map(Integer::valueOf));
     }
 }

@@ -45,8 +45,8 @@ public final class InPlace {
 
     /** How long to wait for a stop or a start, for the replicas, and between two looks. */
     public record Patience(Duration change, Duration replicas, Duration look) {
-        public static final Patience USUAL =
-                new Patience(GuestSpec.LONGEST_STOP_GRACE.plusMinutes(2), Duration.ofMinutes(30), Duration.ofSeconds(1));
+        public static final Patience USUAL = new Patience(
+                GuestSpec.LONGEST_STOP_GRACE.plusMinutes(2), Duration.ofMinutes(30), Duration.ofSeconds(1));
     }
 
     public InPlace(Site site, String guest, Patience patience) {
@@ -59,8 +59,9 @@ public final class InPlace {
     /** An interrupted restore goes on with its backup, although there may be a newer one by now. */
     public Choice.Wish resuming(Choice.Wish wish) throws IOException {
         Optional<RestoreNote> note = unfinished().filter(_ -> wish.id() == null);
-        note.ifPresent(_ -> site.screen().progress(
-                "Going on with the unfinished restore of " + name + ". To take another backup, name it with --backup ID."));
+        note.ifPresent(_ -> site.screen()
+                .progress("Going on with the unfinished restore of " + name
+                        + ". To take another backup, name it with --backup ID."));
         return note.map(found -> new Choice.Wish(found.backup(), null)).orElse(wish);
     }
 
@@ -77,25 +78,40 @@ public final class InPlace {
         site.requireLive(site.cluster().state());
         List<String> notes = new ArrayList<>(differences(backup.contents().spec(), guest().spec()));
         if (check) {
-            return new Outcome(Outcome.Result.PLANNED, backup, name, node,
-                    "%s would be stopped, and started on %s from %s. Nothing was changed.".formatted(name, node, backup.named()), notes);
+            return new Outcome(
+                    Outcome.Result.PLANNED,
+                    backup,
+                    name,
+                    node,
+                    "%s would be stopped, and started on %s from %s. Nothing was changed."
+                            .formatted(name, node, backup.named()),
+                    notes);
         }
         String id = backup.choice().id();
         try (Staging staging = new Staging(site.node(), name)) {
             Optional<RestoreNote> before = unfinished();
             Rules untied = before.map(RestoreNote::untied).orElse(null);
-            boolean isTaken = before.filter(note -> note.whole() && note.backup().equals(id)).isPresent() && !staging.isWaiting();
+            boolean isTaken =
+                    before.filter(note -> note.whole() && note.backup().equals(id))
+                                    .isPresent()
+                            && !staging.isWaiting();
             if (!isTaken) {
-                staging.stage(Purpose.REPLACE, id, untied, folder -> site.fetcher().fetch(backup, folder));
+                staging.stage(
+                        Purpose.REPLACE, id, untied, folder -> site.fetcher().fetch(backup, folder));
                 untied = untied == null ? rulesOf(guest()) : untied;
                 staging.write(new RestoreNote(Purpose.REPLACE, id, true, untied));
                 stop(staging, untied, before.isPresent());
             }
             untie(staging, untied, start(staging)).ifPresent(notes::add);
         }
-        return new Outcome(Outcome.Result.REPLACED, backup, name, node,
+        return new Outcome(
+                Outcome.Result.REPLACED,
+                backup,
+                name,
+                node,
                 "%s runs on %s from %s.%nIts earlier data is kept there as the branch %s. See './holdfast replicas'."
-                        .formatted(name, node, backup.named(), Replacement.BRANCH), notes);
+                        .formatted(name, node, backup.named(), Replacement.BRANCH),
+                notes);
     }
 
     private Optional<RestoreNote> unfinished() throws IOException {
@@ -104,7 +120,8 @@ public final class InPlace {
 
     /** A note counts only while the guest is tied: somebody may have finished by hand. */
     private static Optional<RestoreNote> unfinished(TargetNode node, GuestState guest) throws IOException {
-        return Staging.note(node, guest.name()).filter(note -> note.untied() != null && !note.untied().equals(rulesOf(guest)));
+        return Staging.note(node, guest.name())
+                .filter(note -> note.untied() != null && !note.untied().equals(rulesOf(guest)));
     }
 
     private void stop(Staging staging, Rules untied, boolean wasTied) throws IOException {
@@ -112,9 +129,11 @@ public final class InPlace {
         requireNewestHere(running);
         site.screen().progress("The backup is whole on " + node + ". Stopping " + name);
         declare(new Rules(List.of(node), List.of()), RequestedState.DISABLED);
-        await("stopped", guest -> guest.requested() == RequestedState.DISABLED
-                && guest.phase() instanceof GuestPhase.Idle
-                && guest.runners().isEmpty());
+        await(
+                "stopped",
+                guest -> guest.requested() == RequestedState.DISABLED
+                        && guest.phase() instanceof GuestPhase.Idle
+                        && guest.runners().isEmpty());
         GuestState stopped = guest();
         if (!hasNewestHere(stopped) && !wasTied) {
             declare(untied, running.requested());
@@ -133,8 +152,10 @@ public final class InPlace {
         await("started", runs);
         if (staging.isWaiting()) {
             staging.replacement().withdraw();
-            throw Failure.failed(("%s runs with its earlier data, and only on %s: it was started meanwhile, or the node runs an older "
-                    + "release. %s").formatted(name, node, AGAIN));
+            throw Failure.failed(
+                    ("%s runs with its earlier data, and only on %s: it was started meanwhile, or the node runs an older "
+                                    + "release. %s")
+                            .formatted(name, node, AGAIN));
         }
         // The run that was seen above may have begun before the exchange.
         return await("started", runs).lastWriter().epoch();
@@ -146,11 +167,15 @@ public final class InPlace {
             site.screen().progress(name + " runs. Waiting until the other nodes have a replica of the restored data");
             site.cluster().ask(new OperatorCommand.RequestReplication(name));
         }
-        Waiting.until(() -> {
-            ClusterState state = site.cluster().state();
-            notErrored(guestIn(state));
-            return behind(state, untied, epoch).stream().noneMatch(other -> state.node(other).isLive());
-        }, patience.replicas(), patience.look());
+        Waiting.until(
+                () -> {
+                    ClusterState state = site.cluster().state();
+                    notErrored(guestIn(state));
+                    return behind(state, untied, epoch).stream()
+                            .noneMatch(other -> state.node(other).isLive());
+                },
+                patience.replicas(),
+                patience.look());
         ClusterState state = site.cluster().state();
         List<String> behind = behind(state, untied, epoch);
         if (behind.isEmpty()) {
@@ -158,8 +183,13 @@ public final class InPlace {
             staging.finish();
             return Optional.empty();
         }
-        List<String> safe = meant(state, untied).stream().filter(each -> !behind.contains(each)).toList();
-        declare(new Rules(safe, untied.preferred().stream().filter(safe::contains).toList()), guest().requested());
+        List<String> safe = meant(state, untied).stream()
+                .filter(each -> !behind.contains(each))
+                .toList();
+        declare(
+                new Rules(
+                        safe, untied.preferred().stream().filter(safe::contains).toList()),
+                guest().requested());
         return Optional.of("%s may run only on %s: %s has no replica of the restored data yet. %s when it has one."
                 .formatted(name, String.join(", ", safe), String.join(", ", behind), AGAIN));
     }
@@ -168,7 +198,8 @@ public final class InPlace {
         GuestState guest = guestIn(state);
         return meant(state, untied).stream()
                 .filter(other -> !other.equals(guest.lastWriter().node()))
-                .filter(other -> !guest.replicas().containsKey(other) || guest.replicas().get(other).epoch() < epoch)
+                .filter(other -> !guest.replicas().containsKey(other)
+                        || guest.replicas().get(other).epoch() < epoch)
                 .toList();
     }
 
@@ -180,53 +211,72 @@ public final class InPlace {
     }
 
     private void declare(Rules rules, RequestedState requested) {
-        site.cluster().declare(Adapted.tied(guest().spec(), rules.allowed(), rules.preferred()).requested(requested));
+        site.cluster()
+                .declare(Adapted.tied(guest().spec(), rules.allowed(), rules.preferred())
+                        .requested(requested));
     }
 
     private GuestState await(String what, Predicate<GuestState> condition) {
         GuestState[] seen = new GuestState[1];
-        boolean holds = Waiting.until(() -> {
-            GuestState now = guest();
-            if (now.waiting() != null && (seen[0] == null || !now.waiting().equals(seen[0].waiting()))) {
-                site.screen().progress(name + " is waiting: " + PlainReason.of(now.waiting().reason()));
-            }
-            seen[0] = now;
-            return condition.test(now);
-        }, patience.change(), patience.look());
+        boolean holds = Waiting.until(
+                () -> {
+                    GuestState now = guest();
+                    if (now.waiting() != null
+                            && (seen[0] == null || !now.waiting().equals(seen[0].waiting()))) {
+                        site.screen()
+                                .progress(name + " is waiting: "
+                                        + PlainReason.of(now.waiting().reason()));
+                    }
+                    seen[0] = now;
+                    return condition.test(now);
+                },
+                patience.change(),
+                patience.look());
         if (!holds) {
-            throw Failure.failed("%s has not %s within %d minutes, and may run only on %s for now. See './holdfast status'. %s"
-                    .formatted(name, what, patience.change().toMinutes(), node, AGAIN));
+            throw Failure.failed(
+                    "%s has not %s within %d minutes, and may run only on %s for now. See './holdfast status'. %s"
+                            .formatted(name, what, patience.change().toMinutes(), node, AGAIN));
         }
         return seen[0];
     }
 
     private GuestState notErrored(GuestState guest) {
         if (guest.phase() instanceof GuestPhase.Errored errored) {
-            throw Failure.failed(("%1$s does not run on %2$s: %3$s. Fix the cause, run './holdfast guest clear %1$s' and repeat this "
-                    + "command, or repeat it with another --backup").formatted(name, node, errored.reason()));
+            throw Failure.failed(
+                    ("%1$s does not run on %2$s: %3$s. Fix the cause, run './holdfast guest clear %1$s' and repeat this "
+                                    + "command, or repeat it with another --backup")
+                            .formatted(name, node, errored.reason()));
         }
         return guest;
     }
 
     private void requireNewestHere(GuestState guest) {
-        if (guest.lastWriter() == null || !guest.liveCopies().contains(guest.lastWriter().node())) {
-            throw Failure.failed(("%1$s has no live volume to replace. Start it first, or remove it with './holdfast guest remove %1$s' "
-                    + "and restore it without --replace").formatted(name));
+        if (guest.lastWriter() == null
+                || !guest.liveCopies().contains(guest.lastWriter().node())) {
+            throw Failure.failed(
+                    ("%1$s has no live volume to replace. Start it first, or remove it with './holdfast guest remove %1$s' "
+                                    + "and restore it without --replace")
+                            .formatted(name));
         }
         if (!hasNewestHere(guest)) {
-            throw Failure.failed(("the data of %1$s is on node %2$s, not on %3$s. Run this command on the machine of %2$s, or move the "
-                    + "guest with './holdfast guest switchover %1$s --to %3$s'").formatted(name, guest.lastWriter().node(), node));
+            throw Failure.failed(
+                    ("the data of %1$s is on node %2$s, not on %3$s. Run this command on the machine of %2$s, or move the "
+                                    + "guest with './holdfast guest switchover %1$s --to %3$s'")
+                            .formatted(name, guest.lastWriter().node(), node));
         }
     }
 
     private boolean hasNewestHere(GuestState guest) {
-        return guest.lastWriter() != null && guest.lastWriter().node().equals(node) && guest.liveCopies().contains(node);
+        return guest.lastWriter() != null
+                && guest.lastWriter().node().equals(node)
+                && guest.liveCopies().contains(node);
     }
 
     private static List<String> differences(GuestSpec then, GuestSpec now) {
         return then.command().equals(now.command()) && Objects.equals(then.machine(), now.machine())
                 ? List.of()
-                : List.of("The guest had another command or machine when this backup was made. It keeps its present specification.");
+                : List.of(
+                        "The guest had another command or machine when this backup was made. It keeps its present specification.");
     }
 
     private static Rules rulesOf(GuestState guest) {

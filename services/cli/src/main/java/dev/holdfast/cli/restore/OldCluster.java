@@ -41,7 +41,8 @@ final class OldCluster {
 
     /** A backup that the log does not know can claim any cluster. */
     boolean made(Chosen backup) {
-        return !backup.choice().knownToLog() || !present.clusterId().equals(backup.contents().clusterId());
+        return !backup.choice().knownToLog()
+                || !present.clusterId().equals(backup.contents().clusterId());
     }
 
     /** Refuses if one of its nodes or guests answers. The present cluster's nodes and guests may have taken their addresses. */
@@ -51,7 +52,9 @@ final class OldCluster {
                 .flatMap(backup -> places(backup, presentGuests))
                 .distinct()
                 .map(place -> CompletableFuture.supplyAsync(
-                        () -> resolved(place.host()).noneMatch(own::contains) && answers.test(place) ? List.of(place) : List.<Place>of(),
+                        () -> resolved(place.host()).noneMatch(own::contains) && answers.test(place)
+                                ? List.of(place)
+                                : List.<Place>of(),
                         Thread::startVirtualThread))
                 .toList();
         List<String> alive = looks.stream()
@@ -59,18 +62,23 @@ final class OldCluster {
                 .map(place -> "%s answers at %s:%d".formatted(place.what(), place.host(), place.port()))
                 .toList();
         if (!alive.isEmpty()) {
-            throw Failure.failed("the old cluster is not gone: " + String.join("; ", alive) + ". A guest must not run in both. "
-                    + "Power the old machines off, or stop what answers there, then run this command again");
+            throw Failure.failed(
+                    "the old cluster is not gone: " + String.join("; ", alive) + ". A guest must not run in both. "
+                            + "Power the old machines off, or stop what answers there, then run this command again");
         }
     }
 
     private static Stream<Place> places(Archive.Contents backup, Collection<GuestState> presentGuests) {
         List<Place> places = new ArrayList<>();
-        backup.nodeAddresses().forEach((node, host) ->
-                Ports.WITHOUT_BROKER.forEach(port -> places.add(new Place("old node " + node, host, port))));
+        backup.nodeAddresses()
+                .forEach((node, host) ->
+                        Ports.WITHOUT_BROKER.forEach(port -> places.add(new Place("old node " + node, host, port))));
         GuestSpec guest = backup.spec();
-        boolean isTakenOver = presentGuests.stream().anyMatch(other -> !other.runners().isEmpty()
-                && other.spec().port() == guest.port() && guest.address() != null && guest.address().equals(other.spec().address()));
+        boolean isTakenOver = presentGuests.stream()
+                .anyMatch(other -> !other.runners().isEmpty()
+                        && other.spec().port() == guest.port()
+                        && guest.address() != null
+                        && guest.address().equals(other.spec().address()));
         if (guest.address() != null && !isTakenOver) {
             places.add(new Place("guest " + guest.name(), guest.address(), guest.port()));
         }
@@ -87,7 +95,8 @@ final class OldCluster {
     /** The name itself, and its addresses. */
     private static Stream<String> resolved(String host) {
         try {
-            return Stream.concat(Stream.of(host), Stream.of(InetAddress.getAllByName(host)).map(InetAddress::getHostAddress));
+            return Stream.concat(
+                    Stream.of(host), Stream.of(InetAddress.getAllByName(host)).map(InetAddress::getHostAddress));
         } catch (UnknownHostException gone) {
             return Stream.of(host);
         }

@@ -15,14 +15,23 @@ import java.util.stream.Stream;
 public record Outcome(Result result, Chosen backup, String guest, String node, String sentence, List<String> notes) {
 
     /** The values of {@code result} in JSON, beside {@code exists} and {@code failed} for a guest that was not restored. */
-    public enum Result { ADDED, REPLACED, RUNNING, WRITTEN, PLANNED }
+    public enum Result {
+        ADDED,
+        REPLACED,
+        RUNNING,
+        WRITTEN,
+        PLANNED
+    }
 
     public Fields fields() {
         return backup.fields(guest)
                 .and("bytes", backup.contents().bytes())
                 .and("node", node)
                 .and("result", result)
-                .and("notes", Stream.concat(backup.choice().notes().stream(), notes.stream()).toList());
+                .and(
+                        "notes",
+                        Stream.concat(backup.choice().notes().stream(), notes.stream())
+                                .toList());
     }
 
     public void show(Screen screen) {

@@ -9,7 +9,9 @@ public record PathInBackup(List<String> names) {
 
     /** Refuses {@code ..}. */
     public static PathInBackup of(String text) {
-        List<String> names = Stream.of(text.split("/")).filter(name -> !name.isEmpty() && !name.equals(".")).toList();
+        List<String> names = Stream.of(text.split("/"))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
+                .toList();
         if (names.contains("..")) {
             throw Failure.badInput("'" + shown(text) + "' holds '..'. Give the path from the top of the volume");
         }
@@ -26,7 +28,9 @@ public record PathInBackup(List<String> names) {
         StringBuilder shown = new StringBuilder();
         name.codePoints().forEach(each -> {
             int type = Character.getType(each);
-            if (type == Character.CONTROL || type == Character.FORMAT || type == Character.LINE_SEPARATOR
+            if (type == Character.CONTROL
+                    || type == Character.FORMAT
+                    || type == Character.LINE_SEPARATOR
                     || type == Character.PARAGRAPH_SEPARATOR) {
                 shown.append((each < 0x80 ? "\\x%02x" : "\\U%08x").formatted(each));
             } else {

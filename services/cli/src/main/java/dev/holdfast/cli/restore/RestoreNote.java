@@ -22,7 +22,11 @@ import java.util.Properties;
 record RestoreNote(Purpose purpose, String backup, boolean whole, Rules untied) {
 
     /** What the data is for. */
-    enum Purpose { COPY, REPLACE, RETURN }
+    enum Purpose {
+        COPY,
+        REPLACE,
+        RETURN
+    }
 
     /** A guest's {@code nodes.allowed} and {@code nodes.preferred}. */
     record Rules(List<String> allowed, List<String> preferred) {}
@@ -38,7 +42,9 @@ record RestoreNote(Purpose purpose, String backup, boolean whole, Rules untied) 
                     Purpose.valueOf(values.getProperty("purpose", "")),
                     values.getProperty("backup", ""),
                     Boolean.parseBoolean(values.getProperty("whole")),
-                    values.containsKey("allowed") ? new Rules(names(values, "allowed"), names(values, "preferred")) : null));
+                    values.containsKey("allowed")
+                            ? new Rules(names(values, "allowed"), names(values, "preferred"))
+                            : null));
         } catch (IllegalArgumentException damaged) {
             throw new IOException(file + " is damaged. Delete it to start again", damaged);
         }

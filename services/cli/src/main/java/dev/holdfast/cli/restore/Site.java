@@ -32,11 +32,14 @@ public record Site(Cluster cluster, ClusterConfig config, TargetNode node, Scree
     void requireFree(String guest, ClusterState state) throws IOException {
         requireLive(state);
         if (state.guests().size() >= GuestLimit.MOST) {
-            throw Failure.failed("the cluster has " + GuestLimit.MOST + " guests, which is the limit. Remove one first");
+            throw Failure.failed(
+                    "the cluster has " + GuestLimit.MOST + " guests, which is the limit. Remove one first");
         }
         if (!StagedVolume.isEmpty(node.live(guest))) {
-            throw Failure.failed(("node %s has data of a removed guest %s in %s. Choose another name with --as or another --node, or add "
-                    + "that guest again and use --replace").formatted(node.name(), guest, node.live(guest)));
+            throw Failure.failed(
+                    ("node %s has data of a removed guest %s in %s. Choose another name with --as or another --node, or add "
+                                    + "that guest again and use --replace")
+                            .formatted(node.name(), guest, node.live(guest)));
         }
     }
 

@@ -35,7 +35,8 @@ final class Staging implements AutoCloseable {
         this.replacement = new Replacement(node.volumes(), node.dataset(), guest);
         this.noteFile = noteFile(node, guest);
         Files.createDirectories(noteFile.getParent());
-        this.lock = FileChannel.open(noteFile.resolveSibling(guest + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        this.lock = FileChannel.open(
+                noteFile.resolveSibling(guest + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
             lock.close();
             throw Failure.failed("another restore or import of " + guest + " is under way");
@@ -68,11 +69,14 @@ final class Staging implements AutoCloseable {
             throws BackupException, IOException, InterruptedException {
         Optional<RestoreNote> before = RestoreNote.read(noteFile);
         if (before.isEmpty() && staged.stage() != StagedVolume.Stage.NOTHING) {
-            throw Failure.failed("node %s has data that 'guest import' brought for %s. Finish that import, or use another name or node"
-                    .formatted(node.name(), guest));
+            throw Failure.failed(
+                    "node %s has data that 'guest import' brought for %s. Finish that import, or use another name or node"
+                            .formatted(node.name(), guest));
         }
         replacement.withdraw();
-        if (!isWaiting() || before.filter(note -> note.whole() && note.backup().equals(backup)).isEmpty()) {
+        if (!isWaiting()
+                || before.filter(note -> note.whole() && note.backup().equals(backup))
+                        .isEmpty()) {
             write(new RestoreNote(purpose, backup, false, untied));
             staged.discard();
             Files.deleteIfExists(noteFile.resolveSibling(guest + ".sources"));

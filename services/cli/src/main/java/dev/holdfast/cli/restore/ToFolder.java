@@ -21,6 +21,7 @@ public final class ToFolder {
 
     /** Inside the folder, which may be a mount point. */
     private static final String INCOMPLETE = "INCOMPLETE-RESTORE";
+
     private static final String DATA = "data";
     private static final String SPEC = "guest.yaml";
 
@@ -50,16 +51,23 @@ public final class ToFolder {
     }
 
     /** Nothing is written for a check. */
-    public Outcome run(Chosen backup, Site.Fetcher fetcher, boolean check) throws BackupException, IOException, InterruptedException {
+    public Outcome run(Chosen backup, Site.Fetcher fetcher, boolean check)
+            throws BackupException, IOException, InterruptedException {
         requireUsable();
         if (check) {
-            return new Outcome(Outcome.Result.PLANNED, backup, backup.guest(), null,
-                    "%s would be written to %s. Nothing was changed.".formatted(backup.guest(), folder), List.of());
+            return new Outcome(
+                    Outcome.Result.PLANNED,
+                    backup,
+                    backup.guest(),
+                    null,
+                    "%s would be written to %s. Nothing was changed.".formatted(backup.guest(), folder),
+                    List.of());
         }
         Path work = folder.resolve(INCOMPLETE);
         Files.createDirectories(folder.getParent());
         Files.createDirectories(work, PosixFilePermissions.asFileAttribute(StagedVolume.OWN));
-        try (FileChannel lock = FileChannel.open(work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel lock =
+                FileChannel.open(work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
                 throw Failure.failed("another restore into " + folder + " is under way");
             }
@@ -67,11 +75,18 @@ public final class ToFolder {
             Trees.delete(work);
         }
         RestoreNote.sync(folder);
-        return new Outcome(Outcome.Result.WRITTEN, backup, backup.guest(), null, "%s is restored from %s.%nData: %s%nSpecification: %s"
-                .formatted(backup.guest(), backup.named(), folder.resolve(DATA), folder.resolve(SPEC)), List.of());
+        return new Outcome(
+                Outcome.Result.WRITTEN,
+                backup,
+                backup.guest(),
+                null,
+                "%s is restored from %s.%nData: %s%nSpecification: %s"
+                        .formatted(backup.guest(), backup.named(), folder.resolve(DATA), folder.resolve(SPEC)),
+                List.of());
     }
 
-    private void fill(Path work, Chosen backup, Site.Fetcher fetcher) throws BackupException, IOException, InterruptedException {
+    private void fill(Path work, Chosen backup, Site.Fetcher fetcher)
+            throws BackupException, IOException, InterruptedException {
         Path data = work.resolve(DATA);
         Path spec = folder.resolve(SPEC);
         Files.deleteIfExists(spec);
@@ -86,7 +101,8 @@ public final class ToFolder {
         }
         // It may hold passwords.
         Files.createFile(spec, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        RestoreNote.sync(Files.writeString(spec, GuestSpecText.yaml(backup.contents().spec())));
+        RestoreNote.sync(
+                Files.writeString(spec, GuestSpecText.yaml(backup.contents().spec())));
         Files.move(data, folder.resolve(DATA), StandardCopyOption.ATOMIC_MOVE);
     }
 }

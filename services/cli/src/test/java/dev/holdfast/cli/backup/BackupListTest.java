@@ -44,15 +44,27 @@ class BackupListTest {
         Path files = Files.createDirectory(folder.resolve("files"));
         Files.writeString(files.resolve("table"), "rows");
         Backup made = TestBackups.make(
-                vault.target(), Guests.of("db", RestartPolicy.DEFAULT, Duration.ofSeconds(5), null, NodeRules.ANY, RequestedState.STARTED),
-                files, folder.resolve("scratch"));
+                vault.target(),
+                Guests.of(
+                        "db",
+                        RestartPolicy.DEFAULT,
+                        Duration.ofSeconds(5),
+                        null,
+                        NodeRules.ANY,
+                        RequestedState.STARTED),
+                files,
+                folder.resolve("scratch"));
         String file = vault.writeFile(folder.resolve("vault.yaml")).toString();
 
         assertThat(backup("list", "--from", file)).isEqualTo(ExitCode.OK);
         assertThat(backup("list", "wiki", "--from", file)).isEqualTo(ExitCode.USAGE);
 
-        assertThat(out.toString().lines().toList().getLast()).startsWith("db ").contains(Backup.shortId(made.id()), "2026-03-01 02:00 UTC");
-        assertThat(err.toString()).contains("no backups of 'wiki'").doesNotContain(TestTarget.PASSWORD, TestTarget.LOGIN_PASSWORD);
+        assertThat(out.toString().lines().toList().getLast())
+                .startsWith("db ")
+                .contains(Backup.shortId(made.id()), "2026-03-01 02:00 UTC");
+        assertThat(err.toString())
+                .contains("no backups of 'wiki'")
+                .doesNotContain(TestTarget.PASSWORD, TestTarget.LOGIN_PASSWORD);
     }
 
     @Test

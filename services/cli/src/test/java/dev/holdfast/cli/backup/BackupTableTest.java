@@ -32,13 +32,34 @@ class BackupTableTest {
     }
 
     /** The log knows the backups of days 1 and 2 of each guest. */
-    private void show(OutputFormat format, boolean all, BackupTable.Targets targets, String... guests) throws InterruptedException {
+    private void show(OutputFormat format, boolean all, BackupTable.Targets targets, String... guests)
+            throws InterruptedException {
         Screen screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
         BackupTable table = new BackupTable(screen, BEGIN.plus(Duration.ofDays(5)), targets, patience, all);
         for (String guest : guests) {
-            table.show(guest, Stream.of(listed(1), listed(2)).map(one -> new Entry(guest, 7, new Backup(
-                    one.id(), "vault", "b", null, one.dataAt(), one.at(), 3, 2_048, 512, false, Duration.ZERO, "restic", ""), List.of()))
-                    .toList(), null);
+            table.show(
+                    guest,
+                    Stream.of(listed(1), listed(2))
+                            .map(one -> new Entry(
+                                    guest,
+                                    7,
+                                    new Backup(
+                                            one.id(),
+                                            "vault",
+                                            "b",
+                                            null,
+                                            one.dataAt(),
+                                            one.at(),
+                                            3,
+                                            2_048,
+                                            512,
+                                            false,
+                                            Duration.ZERO,
+                                            "restic",
+                                            ""),
+                                    List.of()))
+                            .toList(),
+                    null);
         }
         table.end();
     }
@@ -47,10 +68,13 @@ class BackupTableTest {
     void whatWasThinnedOutIsLeftOutAndWhatTheLogDoesNotKnowIsMarked() throws InterruptedException {
         show(OutputFormat.TSV, false, (_, _) -> List.of(listed(2), listed(3)), "db");
 
-        assertThat(out.toString().lines().skip(1)).containsExactly(
-                "db\tvault\t22222222\t2026-03-03 02:00 UTC\t3 days\t2.0 KiB\t512 B\tno\t-",
-                "db\tvault\t33333333\t2026-03-04 02:00 UTC\t2 days\t-\t-\t-\tNOT ON THE LOG");
-        assertThat(err.toString()).contains("Left out: 1 backup ", "Not on the log: 1 snapshot.").doesNotContain("WARNING");
+        assertThat(out.toString().lines().skip(1))
+                .containsExactly(
+                        "db\tvault\t22222222\t2026-03-03 02:00 UTC\t3 days\t2.0 KiB\t512 B\tno\t-",
+                        "db\tvault\t33333333\t2026-03-04 02:00 UTC\t2 days\t-\t-\t-\tNOT ON THE LOG");
+        assertThat(err.toString())
+                .contains("Left out: 1 backup ", "Not on the log: 1 snapshot.")
+                .doesNotContain("WARNING");
     }
 
     @Test
@@ -65,10 +89,15 @@ class BackupTableTest {
     void aSilentTargetIsGivenUpOnceAndTheListIsTheLogsAlone() throws InterruptedException {
         patience = Duration.ofMillis(20);
 
-        show(OutputFormat.TSV, false, (_, _) -> {
-            new CountDownLatch(1).await();
-            return List.of();
-        }, "db", "wiki");
+        show(
+                OutputFormat.TSV,
+                false,
+                (_, _) -> {
+                    new CountDownLatch(1).await();
+                    return List.of();
+                },
+                "db",
+                "wiki");
 
         assertThat(out.toString().lines()).hasSize(5);
         assertThat(err.toString()).containsOnlyOnce("the log's alone").contains("did not answer within 20 ms");
@@ -76,13 +105,19 @@ class BackupTableTest {
 
     @Test
     void aLostRepositoryConcernsOnlyItsGuest() throws InterruptedException {
-        show(OutputFormat.TEXT, false, (_, guest) -> {
-            if (guest.equals("db")) {
-                throw new BackupException(Kind.NO_REPOSITORY, "no repository");
-            }
-            return List.of(listed(2));
-        }, "db", "wiki");
+        show(
+                OutputFormat.TEXT,
+                false,
+                (_, guest) -> {
+                    if (guest.equals("db")) {
+                        throw new BackupException(Kind.NO_REPOSITORY, "no repository");
+                    }
+                    return List.of(listed(2));
+                },
+                "db",
+                "wiki");
 
-        assertThat(err.toString()).contains("WARNING: the list of db is the log's alone: no repository", "Left out: 1 backup ");
+        assertThat(err.toString())
+                .contains("WARNING: the list of db is the log's alone: no repository", "Left out: 1 backup ");
     }
 }

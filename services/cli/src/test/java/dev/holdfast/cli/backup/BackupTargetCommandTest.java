@@ -29,7 +29,8 @@ class BackupTargetCommandTest {
 
     private static final String CLUSTER =
             "name: clinic\nclusterId: AAAAAAAAAAAAAAAAAAAAAA\nnet: '127.98'\nnodes: [a, b, c]\nprofile: default\n";
-    private static final String KEEP = "Keep this password outside the cluster. Without it nobody can read the backups, you included.";
+    private static final String KEEP =
+            "Keep this password outside the cluster. Without it nobody can read the backups, you included.";
 
     @TempDir
     private Path data;
@@ -41,7 +42,8 @@ class BackupTargetCommandTest {
         file = data.resolve("vault.yaml").toString();
         Files.writeString(data.resolve("cluster.yaml"), CLUSTER);
         for (String node : List.of("a", "b")) {
-            Files.createFile(Files.createDirectories(data.resolve(node + "/run")).resolve(HostsFile.NAME));
+            Files.createFile(
+                    Files.createDirectories(data.resolve(node + "/run")).resolve(HostsFile.NAME));
             Files.writeString(data.resolve(node + "/node.yaml"), "node: " + node + "\n" + CLUSTER);
         }
     }
@@ -51,7 +53,9 @@ class BackupTargetCommandTest {
         TestTarget vault = TestTarget.empty();
         vault.writeFile(Path.of(file));
 
-        assertThat(run(0, "set", file)).containsOnlyOnce(KEEP).contains("It refuses to delete", "Installed on a, b", "same command on c");
+        assertThat(run(0, "set", file))
+                .containsOnlyOnce(KEEP)
+                .contains("It refuses to delete", "Installed on a, b", "same command on c");
 
         assertThat(vault.folder().resolve("_holdfast/config")).exists();
         assertThat(run(0, "list")).containsPattern("vault +http://127.0.0.1:\\d+/\\w+ +- +a,b");
@@ -63,13 +67,16 @@ class BackupTargetCommandTest {
         vault.writeFile(Path.of(file));
         assertThat(run(0, "set", file, "--name", "Cellar")).doesNotContain(KEEP);
 
-        assertThat(run(0, "check", "cellar", "-o", "json")).contains("\"refusesDeletion\":true", "\"freeBytes\":null", "\"ok\":true");
+        assertThat(run(0, "check", "cellar", "-o", "json"))
+                .contains("\"refusesDeletion\":true", "\"freeBytes\":null", "\"ok\":true");
         assertThat(run(2, "check", "vault")).contains("Its targets: cellar");
         Files.delete(data.resolve("b/backup/targets/cellar.yaml"));
         assertThat(run(1, "check")).contains("missing or different on b");
 
         Files.writeString(Path.of(file), TargetFile.text(vault.fullRights()));
-        assertThat(run(1, "check", "--from", file)).contains("does not refuse to delete").containsPattern("Room: .* free");
+        assertThat(run(1, "check", "--from", file))
+                .contains("does not refuse to delete")
+                .containsPattern("Room: .* free");
     }
 
     @Test
@@ -86,11 +93,14 @@ class BackupTargetCommandTest {
     @Test
     void setChangesNothingOverAWrongPasswordALostTargetOrAnotherPassword() throws IOException {
         TestTarget vault = TestTarget.create();
-        Files.writeString(Path.of(file), TargetFile.text(vault.target()).replace(TestTarget.PASSWORD, "test-only-other"));
+        Files.writeString(
+                Path.of(file), TargetFile.text(vault.target()).replace(TestTarget.PASSWORD, "test-only-other"));
         assertThat(run(1, "set", file)).contains("this password does not open");
         assertThat(data.resolve("a/backup")).doesNotExist();
 
-        Files.copy(Path.of(file), Files.createDirectories(data.resolve("a/backup/targets")).resolve("vault.yaml"));
+        Files.copy(
+                Path.of(file),
+                Files.createDirectories(data.resolve("a/backup/targets")).resolve("vault.yaml"));
         vault.writeFile(Path.of(file));
         assertThat(run(1, "set", file)).contains("installed with another password");
         run(0, "set", file, "--force");

@@ -25,7 +25,8 @@ class BackupTargetProgressTest {
         progress.at("checking", 0, 0);
 
         assertThat(shown.toString().lines())
-                .containsExactly("restoring: 0 B of 2.0 KiB (0 %)", "restoring: 1.0 KiB of 2.0 KiB (50 %)", "checking ...");
+                .containsExactly(
+                        "restoring: 0 B of 2.0 KiB (0 %)", "restoring: 1.0 KiB of 2.0 KiB (50 %)", "checking ...");
     }
 
     @Test

@@ -64,7 +64,8 @@ class BackupThinTest {
 
         assertThat(out.toString())
                 .hasLineCount(1)
-                .startsWith("{\"guest\":\"db\",\"outcome\":\"checked\",\"reason\":null,\"kept\":2,\"removed\":1,\"unknown\":0,")
+                .startsWith(
+                        "{\"guest\":\"db\",\"outcome\":\"checked\",\"reason\":null,\"kept\":2,\"removed\":1,\"unknown\":0,")
                 .contains("\"arrived\":\"2024-03-02T02:00:00Z\",\"fate\":\"remove\",\"removed\":true");
     }
 

@@ -36,7 +36,19 @@ class FollowedRequestTest {
     private static final Incarnation FIRST = new Incarnation(1, 1);
     private static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
     private static final Backup BACKUP = new Backup(
-            "3f9a1c07ff", "vault", "b", null, AT.minusSeconds(45), AT, 3, 5 << 20, 2048, false, Duration.ofSeconds(4), "restic 0.14.0", "");
+            "3f9a1c07ff",
+            "vault",
+            "b",
+            null,
+            AT.minusSeconds(45),
+            AT,
+            3,
+            5 << 20,
+            2048,
+            false,
+            Duration.ofSeconds(4),
+            "restic 0.14.0",
+            "");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -52,7 +64,8 @@ class FollowedRequestTest {
 
         assertThat(request.show()).isZero();
         assertThat(err.toString())
-                .containsSubsequence("Waiting: only its own", "Node b backs up db to vault.", "Node b: reading", "(50 %)")
+                .containsSubsequence(
+                        "Waiting: only its own", "Node b backs up db to vault.", "Node b: reading", "(50 %)")
                 .contains("lets nodes delete")
                 .doesNotContain("restoring");
         assertThat(out.toString()).contains("3f9a1c07", "5.0 MiB", "added 2.0 KiB", "45 s old");
@@ -71,7 +84,8 @@ class FollowedRequestTest {
 
     @Test
     void aReasonThatStoodBeforeTheRequestIsShownOnce() {
-        GuestState waiting = guest(null, new BackupRequest(BackupOrder.Kind.MAKE, "mine", null), "no node has a replica");
+        GuestState waiting =
+                guest(null, new BackupRequest(BackupOrder.Kind.MAKE, "mine", null), "no node has a replica");
 
         request.see(waiting);
         request.see(waiting);
@@ -89,16 +103,22 @@ class FollowedRequestTest {
 
             assertThat(proof.show()).isEqualTo(verdict == Proof.Verdict.PROVEN ? 0 : 1);
         }
-        assertThat(out.toString().lines()).anyMatch(line -> line.matches(" +probe +HTTP 200")).anyMatch(line -> line.endsWith("on node c"));
+        assertThat(out.toString().lines())
+                .anyMatch(line -> line.matches(" +probe +HTTP 200"))
+                .anyMatch(line -> line.endsWith("on node c"));
     }
 
     @Test
     void aFailureIsOneLineOfJson() {
         FollowedRequest json = request(OutputFormat.JSON);
-        json.take(new BackupEvent.BackupFailureFiled("db", 5, "mine", new BackupFailure(BackupFailure.Kind.FULL, "b", "it is full", AT)));
+        json.take(new BackupEvent.BackupFailureFiled(
+                "db", 5, "mine", new BackupFailure(BackupFailure.Kind.FULL, "b", "it is full", AT)));
 
         assertThat(json.show()).isEqualTo(1);
-        assertThat(out.toString().lines()).singleElement().asString().contains("\"result\":\"failed\"", "\"reason\":\"it is full\"");
+        assertThat(out.toString().lines())
+                .singleElement()
+                .asString()
+                .contains("\"result\":\"failed\"", "\"reason\":\"it is full\"");
     }
 
     @Test
@@ -110,13 +130,15 @@ class FollowedRequestTest {
         other.see(null);
 
         assertThat(List.of(request.show(), other.show())).containsOnly(1);
-        assertThat(err.toString()).containsSubsequence("given up: it waited too long", "given up: the guest was removed");
+        assertThat(err.toString())
+                .containsSubsequence("given up: it waited too long", "given up: the guest was removed");
     }
 
     @Test
     void anIdIsTakenInAnyCaseAndRefusedIfItIsNone() {
         assertThat(BackupProve.id("3F9A1C07 ", "db")).isEqualTo("3f9a1c07");
-        assertThatThrownBy(() -> BackupProve.id("latest", "db")).hasMessageContainingAll("--backup latest", "backup list db");
+        assertThatThrownBy(() -> BackupProve.id("latest", "db"))
+                .hasMessageContainingAll("--backup latest", "backup list db");
     }
 
     private FollowedRequest request(OutputFormat format) {
@@ -129,8 +151,26 @@ class FollowedRequestTest {
 
     private static GuestState guest(BackupOrder order, BackupRequest request, String waiting) {
         return new GuestState(
-                "db", null, RequestedState.STARTED, false, new GuestPhase.Idle(), List.of(), List.of(), null, Map.of(), Set.of(), null,
-                Map.of(), null, null, 0, Attempts.NONE, null, null, false, Replication.NONE,
+                "db",
+                null,
+                RequestedState.STARTED,
+                false,
+                new GuestPhase.Idle(),
+                List.of(),
+                List.of(),
+                null,
+                Map.of(),
+                Set.of(),
+                null,
+                Map.of(),
+                null,
+                null,
+                0,
+                Attempts.NONE,
+                null,
+                null,
+                false,
+                Replication.NONE,
                 new Backups(order, null, request, waiting, false, List.of(), null, null, null, null));
     }
 }

@@ -30,8 +30,10 @@ class KnownBackupsTest {
     @Test
     void theLogGivesEachBackupItsLastVerdictAndLeavesOutAGuestWithoutAKeep() {
         BackupKeep keep = new BackupKeep(Duration.ofDays(1), Duration.ofDays(7), Duration.ofDays(31));
-        GuestSpec spec = ((GuestSpecReading.Accepted) GuestSpecFile.read(Path.of("../../infra/examples/guest.yaml"))).spec();
-        decide(new GuestEvent.GuestDeclared("db", spec.backedUp(new BackupPolicy("vault", Duration.ofDays(1), keep, null))));
+        GuestSpec spec =
+                ((GuestSpecReading.Accepted) GuestSpecFile.read(Path.of("../../infra/examples/guest.yaml"))).spec();
+        decide(new GuestEvent.GuestDeclared(
+                "db", spec.backedUp(new BackupPolicy("vault", Duration.ofDays(1), keep, null))));
         backUp("db", "untried");
         backUp("db", "good", Verdict.PROVEN, Verdict.NOT_PROVEN);
         backUp("db", "rotten", Verdict.PROVEN, Verdict.FAILED);
@@ -39,7 +41,16 @@ class KnownBackupsTest {
 
         assertThat(KnownBackups.of(ledger))
                 .isEqualTo(Map.of(
-                        "db", new Known(keep, Map.of("untried", Verdict.NOT_PROVEN, "good", Verdict.PROVEN, "rotten", Verdict.FAILED))));
+                        "db",
+                        new Known(
+                                keep,
+                                Map.of(
+                                        "untried",
+                                        Verdict.NOT_PROVEN,
+                                        "good",
+                                        Verdict.PROVEN,
+                                        "rotten",
+                                        Verdict.FAILED))));
     }
 
     private void backUp(String guest, String id, Verdict... verdicts) {
@@ -47,7 +58,8 @@ class KnownBackupsTest {
         Backup backup = new Backup(id, "vault", "b", null, at, at, 1, 1, 1, false, Duration.ZERO, "restic 0.14.0", "");
         decide(new BackupEvent.BackupFiled(guest, sequence, null, backup, null));
         for (Verdict verdict : verdicts) {
-            decide(new BackupEvent.ProofFiled(guest, sequence, null, new Proof(verdict, id, "vault", "b", at, at, 1, null, null, "")));
+            decide(new BackupEvent.ProofFiled(
+                    guest, sequence, null, new Proof(verdict, id, "vault", "b", at, at, 1, null, null, "")));
         }
     }
 

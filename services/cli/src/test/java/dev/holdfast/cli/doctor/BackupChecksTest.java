@@ -36,11 +36,13 @@ class BackupChecksTest {
         Files.createFile(folder.resolve("restic")).toFile().setExecutable(true);
         TargetFile.install(nodes().getFirst(), new Target("vault", "/srv/backups", "a long password", null, 0));
 
-        assertThat(checks(Duration.ofDays(7))).extracting(Check::name, Check::where, Check::verdict).containsExactly(
-                tuple("restic", "cluster", Verdict.OK),
-                tuple("bubblewrap", "cluster", Verdict.WARN),
-                tuple("backup-target", "a", Verdict.OK),
-                tuple("backup-target", "b", Verdict.WARN));
+        assertThat(checks(Duration.ofDays(7)))
+                .extracting(Check::name, Check::where, Check::verdict)
+                .containsExactly(
+                        tuple("restic", "cluster", Verdict.OK),
+                        tuple("bubblewrap", "cluster", Verdict.WARN),
+                        tuple("backup-target", "a", Verdict.OK),
+                        tuple("backup-target", "b", Verdict.WARN));
     }
 
     @Test

@@ -31,9 +31,10 @@ class BesideTest {
         cluster.atChange = () -> {
             throw new CancellationException();
         };
-        assertThatThrownBy(() -> beside.run(SmallCluster.backup("first", SHOP), false)).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> beside.run(SmallCluster.backup("first", SHOP), false))
+                .isInstanceOf(CancellationException.class);
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
-        cluster.atChange = () -> { };
+        cluster.atChange = () -> {};
 
         beside.run(SmallCluster.backup("first", SHOP), false);
         beside.run(SmallCluster.backup("first", SHOP), false);
@@ -44,7 +45,8 @@ class BesideTest {
         assertThat(copy.address()).isEqualTo("127.80.100.2");
         assertThat(copy.backup()).isNull();
         assertThat(copy.nodes().allowed()).containsExactly("a");
-        assertThatThrownBy(() -> beside.run(SmallCluster.backup("second", SHOP), false)).hasMessageContaining("old already exists");
+        assertThatThrownBy(() -> beside.run(SmallCluster.backup("second", SHOP), false))
+                .hasMessageContaining("old already exists");
         cluster.declare(copy.requested(RequestedState.STARTED));
         assertThat(cluster.row("old")).hasContent("first");
     }
@@ -54,7 +56,8 @@ class BesideTest {
         SmallCluster cluster = new SmallCluster(folder);
         cluster.node.staged("old").open();
 
-        assertThatThrownBy(() -> new Beside(cluster.site(), "old", null, List.of()).run(SmallCluster.backup("first", SHOP), false))
+        assertThatThrownBy(() -> new Beside(cluster.site(), "old", null, List.of())
+                        .run(SmallCluster.backup("first", SHOP), false))
                 .hasMessageContaining("'guest import' brought");
     }
 
@@ -62,7 +65,8 @@ class BesideTest {
     void atTheAddressOfItsNodeTheCopyGetsOtherPortsAndMacs() {
         GuestSpec machine = machine("{forward: {8080: 80, 18080: 81}, mac: '52:54:00:3a:91:07'}", "");
 
-        GuestSpec copy = new CopySpec(machine, MACHINES, List.of()).named("old", null).spec();
+        GuestSpec copy =
+                new CopySpec(machine, MACHINES, List.of()).named("old", null).spec();
 
         assertThat(copy.port()).isEqualTo(18_081);
         assertThat(copy.machine().network().getFirst().forward()).isEqualTo(Map.of("18081", 80, "28080", 81));
@@ -71,14 +75,19 @@ class BesideTest {
 
     @Test
     void anAddressThatMovesIsNotTakenOverAndOneThatIsWrittenOutIsNamed() {
-        GuestSpec original = SmallCluster.shop("address: 10.77.0.50/24\ninterface: eth1\nenvironment: {LISTEN: 10.77.0.50}");
+        GuestSpec original =
+                SmallCluster.shop("address: 10.77.0.50/24\ninterface: eth1\nenvironment: {LISTEN: 10.77.0.50}");
 
         Adapted copy = new CopySpec(original, MACHINES, List.of()).named("old", null);
 
         assertThat(copy.spec().address()).isNull();
         assertThat(copy.spec().network()).isNull();
         assertThat(copy.notes()).anyMatch(note -> note.contains("names 10.77.0.50 of the original"));
-        assertThat(new CopySpec(original, MACHINES, List.of()).named("old", "10.77.0.51").spec().network()).isEqualTo(original.network());
+        assertThat(new CopySpec(original, MACHINES, List.of())
+                        .named("old", "10.77.0.51")
+                        .spec()
+                        .network())
+                .isEqualTo(original.network());
     }
 
     @Test
@@ -87,7 +96,10 @@ class BesideTest {
 
         assertThatThrownBy(() -> copy.named("old", null)).hasMessageContaining("--address IP");
         assertThatThrownBy(() -> copy.named("old", "10.77.0.50")).hasMessageContaining("belongs to another guest");
-        assertThat(copy.named("old", "10.77.0.51").notes()).singleElement().asString().contains("fixed inside the machine");
+        assertThat(copy.named("old", "10.77.0.51").notes())
+                .singleElement()
+                .asString()
+                .contains("fixed inside the machine");
     }
 
     private static GuestSpec machine(String card, String more) {

@@ -39,8 +39,11 @@ class ComebackTest {
     }
 
     private Comebacks comebacks(boolean confirmed, Map<String, GuestSpec> saved) {
-        return new Comebacks(new Comeback(cluster.site(), "safe", List.of(), place -> answering.contains(place.host())), cluster.screen(),
-                (guest, wish) -> SmallCluster.backup(wish.id() == null ? "id" + cluster.fetches : wish.id(), saved.get(guest)),
+        return new Comebacks(
+                new Comeback(cluster.site(), "safe", List.of(), place -> answering.contains(place.host())),
+                cluster.screen(),
+                (guest, wish) ->
+                        SmallCluster.backup(wish.id() == null ? "id" + cluster.fetches : wish.id(), saved.get(guest)),
                 clusters -> {
                     if (!confirmed) {
                         throw new CancellationException(clusters.toString());
@@ -52,7 +55,9 @@ class ComebackTest {
     void aGuestRunsAgainWithoutWhatTheNewClusterLacksAndItsBackupsGoOn() throws Exception {
         GuestSpec saved = SmallCluster.shop("volume: zfs\nnodes: {allowed: [a, x]}\nreplication: {targets: [a, x]}");
 
-        assertThat(comebacks(true, Map.of("shop", saved)).all(List.of("shop"), NEWEST, false)).as("" + cluster.said).isEqualTo(ExitCode.OK);
+        assertThat(comebacks(true, Map.of("shop", saved)).all(List.of("shop"), NEWEST, false))
+                .as("" + cluster.said)
+                .isEqualTo(ExitCode.OK);
 
         GuestSpec spec = cluster.guest("shop").orElseThrow().spec();
         assertThat(cluster.row("shop")).hasContent("id0");
@@ -64,7 +69,8 @@ class ComebackTest {
 
     @Test
     void nothingIsRestoredWithoutAnAnswerOrWhileAnOldNodeOrGuestAnswers() {
-        assertThatThrownBy(() -> comebacks(false, Map.of("shop", SHOP)).one("shop", NEWEST, false)).hasMessage("[old]");
+        assertThatThrownBy(() -> comebacks(false, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessage("[old]");
         answering.add("127.81.100.1");
         assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).all(List.of("shop"), NEWEST, false))
                 .hasMessageContaining("guest shop answers at 127.81.100.1:5432");
@@ -79,7 +85,8 @@ class ComebackTest {
     void anOldNodeThatWakesDuringTheRestoreKeepsTheGuestFromStarting() {
         cluster.atChange = () -> answering.add("127.81.0.1");
 
-        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false)).hasMessageContaining("is not gone");
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessageContaining("is not gone");
         assertThat(cluster.state().guests()).isEmpty();
     }
 
@@ -99,18 +106,21 @@ class ComebackTest {
 
         assertThat(cluster.fetches).isOne();
         assertThat(cluster.guest("shop").orElseThrow().spec().nodes().allowed()).isEmpty();
-        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false)).hasMessageContaining("shop exists");
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessageContaining("shop exists");
     }
 
     @Test
     void aMissingPasswordFileIsNamedAndHoldsUpNoOtherGuest() throws Exception {
         GuestSpec lab = SmallCluster.spec(
-                "name: lab\ncommand: [/bin/lab]\nport: 80\nprobe: {kind: tcp}\nenvironment: {P: 'secret-file:" + folder + "/none'}");
+                "name: lab\ncommand: [/bin/lab]\nport: 80\nprobe: {kind: tcp}\nenvironment: {P: 'secret-file:" + folder
+                        + "/none'}");
 
         int code = comebacks(true, Map.of("shop", SHOP, "lab", lab)).all(List.of("lab", "shop"), NEWEST, false);
 
         assertThat(code).isEqualTo(ExitCode.FAILED);
-        assertThat(cluster.said.toString()).contains("lab reads passwords from " + folder + "/none", "not restored: lab");
+        assertThat(cluster.said.toString())
+                .contains("lab reads passwords from " + folder + "/none", "not restored: lab");
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
     }
 

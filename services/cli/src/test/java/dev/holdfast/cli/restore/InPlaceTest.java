@@ -39,7 +39,9 @@ class InPlaceTest {
 
     private Outcome replace(String newest) throws Exception {
         InPlace inPlace = new InPlace(cluster.site(), "shop", NONE);
-        String id = Optional.ofNullable(inPlace.resuming(new Choice.Wish(null, null)).id()).orElse(newest);
+        String id = Optional.ofNullable(
+                        inPlace.resuming(new Choice.Wish(null, null)).id())
+                .orElse(newest);
         return inPlace.run(SmallCluster.backup(id, SHOP), false);
     }
 
@@ -49,7 +51,8 @@ class InPlaceTest {
 
     @Test
     void afterACutAtAnyStepTheSameCommandGoesOnAndNoOlderReplicaIsEverAllowed() throws Exception {
-        // One fetch, before and after each of three declarations, and one request. A cut after the last one leaves nothing to do.
+        // One fetch, before and after each of three declarations, and one request. A cut after the last one leaves
+        // nothing to do.
         for (int cut = 1; cut <= 7; cut++) {
             givenARunningGuestWithReplicas("cut" + cut);
             AtomicInteger left = new AtomicInteger(cut);
@@ -64,7 +67,8 @@ class InPlaceTest {
             replace(cut <= 2 ? "first" : "made-meanwhile");
 
             assertThat(cluster.row("shop")).hasContent("first");
-            assertThat(cluster.node.volumes().resolve("shop/aside/before-restore/row")).hasContent("present");
+            assertThat(cluster.node.volumes().resolve("shop/aside/before-restore/row"))
+                    .hasContent("present");
             assertThat(cluster.driver.asides("shop")).hasSize(1);
             assertThat(cluster.fetches).isEqualTo(cut == 1 ? 2 : 1);
             assertThat(shop().spec()).isEqualTo(SHOP);
@@ -75,8 +79,11 @@ class InPlaceTest {
 
     private void requireSafe() {
         if (Files.exists(cluster.node.volumes().resolve("shop/aside/before-restore"))) {
-            shop().replicas().forEach((node, replica) ->
-                    assertThat(replica.epoch() > 1 || !shop().spec().nodes().allows(node)).as("replica on " + node).isTrue());
+            shop().replicas()
+                    .forEach((node, replica) -> assertThat(replica.epoch() > 1
+                                    || !shop().spec().nodes().allows(node))
+                            .as("replica on " + node)
+                            .isTrue());
         }
     }
 
@@ -87,13 +94,15 @@ class InPlaceTest {
             throw new CancellationException();
         };
         assertThatThrownBy(() -> replace("first")).isInstanceOf(CancellationException.class);
-        assertThat(cluster.node.staged("shop").takeOver(Files.createDirectory(folder.resolve("empty")))).isFalse();
+        assertThat(cluster.node.staged("shop").takeOver(Files.createDirectory(folder.resolve("empty"))))
+                .isFalse();
         Site damaged = new Site(cluster, SmallCluster.CONFIG, cluster.node, cluster.screen(), (_, into) -> {
             assertThat(into).as("nothing of the killed one is trusted").isEmptyDirectory();
             throw new BackupException(BackupFailure.Kind.DAMAGED, "damaged");
         });
 
-        assertThatThrownBy(() -> new InPlace(damaged, "shop", NONE).run(SmallCluster.backup("first", SHOP), false)).hasMessage("damaged");
+        assertThatThrownBy(() -> new InPlace(damaged, "shop", NONE).run(SmallCluster.backup("first", SHOP), false))
+                .hasMessage("damaged");
 
         assertThat(shop().runners()).singleElement().matches(runner -> runner.epoch() == 1);
         assertThat(cluster.row("shop")).hasContent("present");
@@ -117,7 +126,11 @@ class InPlaceTest {
     @Test
     void anotherNodeThanTheLastWriterIsRefusedBeforeAnythingIsFetched() throws Exception {
         givenARunningGuestWithReplicas("a");
-        Site onB = new Site(cluster, SmallCluster.CONFIG, new TargetNode("b", folder.resolve("b"), Optional.empty()), cluster.screen(),
+        Site onB = new Site(
+                cluster,
+                SmallCluster.CONFIG,
+                new TargetNode("b", folder.resolve("b"), Optional.empty()),
+                cluster.screen(),
                 cluster.site().fetcher());
 
         assertThatThrownBy(() -> new InPlace(onB, "shop", NONE).run(SmallCluster.backup("first", SHOP), false))

@@ -45,8 +45,8 @@ import java.util.Optional;
 final class SmallCluster implements Cluster {
 
     static final List<String> NODES = List.of("a", "b", "c");
-    static final ClusterConfig CONFIG =
-            new ClusterConfig("new", "A".repeat(22), new Net("127.80"), NODES, "fast", Optional.empty(), Optional.empty());
+    static final ClusterConfig CONFIG = new ClusterConfig(
+            "new", "A".repeat(22), new Net("127.80"), NODES, "fast", Optional.empty(), Optional.empty());
     private static final Incarnation LIFE = new Incarnation(1, 1);
 
     final TargetNode node;
@@ -55,18 +55,38 @@ final class SmallCluster implements Cluster {
     /** The nodes that get a replica when one is asked for. */
     final List<String> reached = new ArrayList<>(List.of("b", "c"));
     /** Runs before and after each change that a command asks for. */
-    Runnable atChange = () -> { };
+    Runnable atChange = () -> {};
+
     int fetches;
     private ClusterState state = ClusterState.EMPTY;
 
     SmallCluster(Path volumes) throws IOException {
         node = new TargetNode("a", volumes, Optional.empty());
         driver = DirectoryDriver.open(volumes);
-        apply(new ClusterEvent.SettingsApplied(
-                new ClusterSettings(1, "cluster", "topic", NODES, Timing.DEFAULT, Duration.ofSeconds(180), 3, "nightshift", "")));
+        apply(new ClusterEvent.SettingsApplied(new ClusterSettings(
+                1, "cluster", "topic", NODES, Timing.DEFAULT, Duration.ofSeconds(180), 3, "nightshift", "")));
         for (String name : NODES) {
-            apply(new NodeEvent.NodeJoined(name, LIFE, null, new Heartbeat(name, "topic", LIFE, "boot", 1, Map.of(), 0, 0, Duration.ZERO,
-                    Duration.ofSeconds(10), Duration.ofSeconds(5), "process", 1, Map.of(), null), NODES.indexOf(name)));
+            apply(new NodeEvent.NodeJoined(
+                    name,
+                    LIFE,
+                    null,
+                    new Heartbeat(
+                            name,
+                            "topic",
+                            LIFE,
+                            "boot",
+                            1,
+                            Map.of(),
+                            0,
+                            0,
+                            Duration.ZERO,
+                            Duration.ofSeconds(10),
+                            Duration.ofSeconds(5),
+                            "process",
+                            1,
+                            Map.of(),
+                            null),
+                    NODES.indexOf(name)));
         }
     }
 
@@ -84,8 +104,20 @@ final class SmallCluster implements Cluster {
 
     /** Of the cluster {@code old}, whose node a had another address and whose node b had that of the present b. */
     static Chosen backup(String id, GuestSpec spec) {
-        return new Chosen(spec.name(), null, new Archive.Contents(id, spec, "old", "old-id", Map.of("a", "127.81.0.1", "b", "127.80.0.2"),
-                Instant.EPOCH, 1, 1, 1), new Choice(id, true, List.of()));
+        return new Chosen(
+                spec.name(),
+                null,
+                new Archive.Contents(
+                        id,
+                        spec,
+                        "old",
+                        "old-id",
+                        Map.of("a", "127.81.0.1", "b", "127.80.0.2"),
+                        Instant.EPOCH,
+                        1,
+                        1,
+                        1),
+                new Choice(id, true, List.of()));
     }
 
     Screen screen() {
@@ -154,7 +186,8 @@ final class SmallCluster implements Cluster {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        apply(new GuestEvent.StartGuest(guest.name(), runner.epoch(), "a", LIFE, guest.lastWriter() == null, guest.spec()));
+        apply(new GuestEvent.StartGuest(
+                guest.name(), runner.epoch(), "a", LIFE, guest.lastWriter() == null, guest.spec()));
         apply(new GuestEvent.StartConfirmed(guest.name(), runner));
     }
 
@@ -163,8 +196,16 @@ final class SmallCluster implements Cluster {
         atChange.run();
         long epoch = state.guests().get(request.target()).lastWriter().epoch();
         for (String other : reached) {
-            state = Observation.replicated(state, new ReplicaReport.Replicated(
-                    request.target(), other, LIFE, new Snapshot("s" + epoch, epoch, 1, Duration.ZERO, "a", LIFE), 1, Duration.ZERO, null));
+            state = Observation.replicated(
+                    state,
+                    new ReplicaReport.Replicated(
+                            request.target(),
+                            other,
+                            LIFE,
+                            new Snapshot("s" + epoch, epoch, 1, Duration.ZERO, "a", LIFE),
+                            1,
+                            Duration.ZERO,
+                            null));
         }
         return true;
     }

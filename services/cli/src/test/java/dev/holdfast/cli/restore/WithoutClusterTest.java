@@ -58,24 +58,46 @@ class WithoutClusterTest {
         Files.createSymbolicLink(data.resolve("link"), Path.of("table"));
         if (Files.isExecutable(MKE2FS)) {
             byte[] disk = new byte[4 << 20];
-            ByteBuffer.wrap(disk).order(ByteOrder.LITTLE_ENDIAN).put(450, (byte) 0x83).putInt(454, 2048).putInt(458, 6144)
+            ByteBuffer.wrap(disk)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .put(450, (byte) 0x83)
+                    .putInt(454, 2048)
+                    .putInt(458, 6144)
                     .putShort(510, (short) 0xaa55);
             Path image = Files.write(data.resolveSibling("system.raw"), disk);
-            assertThat(new ProcessBuilder("" + MKE2FS, "-q", "-F", "-t", "ext4", "-d", "" + data, "-E", "offset=1048576", "" + image, "3M")
-                    .start().waitFor()).isZero();
+            assertThat(new ProcessBuilder(
+                                    "" + MKE2FS,
+                                    "-q",
+                                    "-F",
+                                    "-t",
+                                    "ext4",
+                                    "-d",
+                                    "" + data,
+                                    "-E",
+                                    "offset=1048576",
+                                    "" + image,
+                                    "3M")
+                            .start()
+                            .waitFor())
+                    .isZero();
         }
         TestBackups.make(target.target(), SHOP, data.getParent(), shared.resolve("scratch"));
     }
 
     private List<String> line(Object... words) {
-        return Stream.of(Stream.of("backup"), Stream.of(words), Stream.of("--from", vault, "--data", folder.resolve("no-cluster")))
+        return Stream.of(
+                        Stream.of("backup"),
+                        Stream.of(words),
+                        Stream.of("--from", vault, "--data", folder.resolve("no-cluster")))
                 .flatMap(each -> each.map(String::valueOf))
                 .toList();
     }
 
     private int run(Object... words) {
         StringWriter text = new StringWriter();
-        int code = Holdfast.commandLine().setOut(new PrintWriter(text, true)).setErr(new PrintWriter(text, true))
+        int code = Holdfast.commandLine()
+                .setOut(new PrintWriter(text, true))
+                .setErr(new PrintWriter(text, true))
                 .execute(line(words).toArray(String[]::new));
         said = text.toString();
         assertThat(said).doesNotContain(TestTarget.PASSWORD, TestTarget.LOGIN_PASSWORD, "only-for-tests");
@@ -91,8 +113,10 @@ class WithoutClusterTest {
         assertThat(said).contains("\"result\":\"written\"", "\"dataAt\":\"2026-03-01T02:00:00Z\"", "No log vouches");
         assertThat(to.toFile().list()).containsExactlyInAnyOrder("data", "guest.yaml");
         assertThat(to.resolve("data/data/table")).hasBinaryContent(TABLE);
-        assertThat(SmallCluster.spec(Files.readString(to.resolve("guest.yaml")))).isEqualTo(SHOP);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(to.resolve("guest.yaml")))).isEqualTo("rw-------");
+        assertThat(SmallCluster.spec(Files.readString(to.resolve("guest.yaml"))))
+                .isEqualTo(SHOP);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(to.resolve("guest.yaml"))))
+                .isEqualTo("rw-------");
         assertThat(run("restore", "shop", "--to", to)).isEqualTo(ExitCode.USAGE);
         assertThat(said).contains("is not empty");
     }
@@ -102,16 +126,24 @@ class WithoutClusterTest {
         Path to = folder.resolve("back");
         Path restored = folder.resolve("restored");
         // This restic hangs when it has restored, so that the kill comes after files are written and before the end.
-        Path restic = Files.writeString(Files.createDirectory(folder.resolve("bin")).resolve("restic"), """
+        Path restic = Files.writeString(
+                Files.createDirectory(folder.resolve("bin")).resolve("restic"), """
                 #!/bin/sh
                 PATH=${PATH#*:} restic "$@" || exit
                 case " $* " in *" restore "*) touch %s; exec sleep 60;; esac
                 """.formatted(restored));
         Files.setPosixFilePermissions(restic, PosixFilePermissions.fromString("rwx------"));
-        List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + folder, "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + folder,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
         command.addAll(line("restore", "shop", "--to", to));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve("said").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("said").toFile());
         builder.environment().put("PATH", restic.getParent() + ":" + System.getenv("PATH"));
         Process process = builder.start();
         try {
@@ -132,7 +164,9 @@ class WithoutClusterTest {
     @Test
     void namesAreListedWithoutTheirControlCharacters() {
         assertThat(run("ls", "shop", "/data")).as(said).isEqualTo(ExitCode.OK);
-        assertThat(said).contains("data/table", "data/link", "data/red\\x1b[31m").doesNotContain("\u001b");
+        assertThat(said)
+                .contains("data/table", "data/link", "data/red\\x1b[31m")
+                .doesNotContain("\u001b");
         assertThat(run("ls")).isEqualTo(ExitCode.OK);
         assertThat(said).contains("shop");
         assertThat(run("ls", "shop", "--backups")).isEqualTo(ExitCode.OK);
@@ -145,10 +179,15 @@ class WithoutClusterTest {
         Path to = Files.createSymbolicLink(folder.resolve("got"), other);
 
         assertThat(run("get", "shop", "data/table", "--to", to)).isEqualTo(ExitCode.USAGE);
-        assertThat(run("get", "shop", "data/../data/table", "--to", to, "--force")).isEqualTo(ExitCode.USAGE);
-        assertThat(run("get", "shop", "data/link", "--to", to, "--force")).as(said).isEqualTo(ExitCode.FAILED);
+        assertThat(run("get", "shop", "data/../data/table", "--to", to, "--force"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(run("get", "shop", "data/link", "--to", to, "--force"))
+                .as(said)
+                .isEqualTo(ExitCode.FAILED);
         assertThat(to).isSymbolicLink();
-        assertThat(run("get", "shop", "data/table", "--to", to, "--force")).as(said).isEqualTo(ExitCode.OK);
+        assertThat(run("get", "shop", "data/table", "--to", to, "--force"))
+                .as(said)
+                .isEqualTo(ExitCode.OK);
 
         assertThat(to).hasBinaryContent(TABLE);
         assertThat(other).hasContent("kept");
@@ -158,9 +197,10 @@ class WithoutClusterTest {
     @Test
     void aGetThatFailsLeavesNoHalfFile() {
         assertThatThrownBy(() -> new OneFile(folder.resolve("got"), false).write(part -> {
-            Files.writeString(part, "half");
-            throw new IOException("cut");
-        })).hasMessage("cut");
+                    Files.writeString(part, "half");
+                    throw new IOException("cut");
+                }))
+                .hasMessage("cut");
 
         assertThat(folder).isEmptyDirectory();
     }
@@ -170,7 +210,17 @@ class WithoutClusterTest {
         Assumptions.assumeTrue(Files.isExecutable(MKE2FS), "mke2fs is not installed");
 
         int code = run(
-                "get", "shop", "/table", "--disk", "system.raw", "--partition", 1, "--scratch", folder, "--to", folder.resolve("got"));
+                "get",
+                "shop",
+                "/table",
+                "--disk",
+                "system.raw",
+                "--partition",
+                1,
+                "--scratch",
+                folder,
+                "--to",
+                folder.resolve("got"));
 
         assertThat(code).as(said).isEqualTo(ExitCode.OK);
         assertThat(said).contains("Fetching the whole disk image");

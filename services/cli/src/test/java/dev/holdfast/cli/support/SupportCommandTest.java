@@ -108,7 +108,9 @@ class SupportCommandTest {
 
     @Test
     void theFilesOfBackupTargetsStayOutAndTheirSecretsAreMaskedInLogs() throws IOException {
-        write("a/backup/targets/vault.yaml", "address: rest:https://node:LEAK%2Flogin@vault.invalid/\npassword: LEAK-key\n");
+        write(
+                "a/backup/targets/vault.yaml",
+                "address: rest:https://node:LEAK%2Flogin@vault.invalid/\npassword: LEAK-key\n");
         write("b/backup/targets/broken.yaml", "password: 'LEAK-broken'\n[");
         write("a/logs/node.log", "tried LEAK/login, LEAK%2Flogin, LEAK-key and LEAK-broken\n");
 

@@ -73,7 +73,8 @@ final class Answers {
     }
 
     private Optional<AnswerPage> fromTheLog() {
-        Optional<AnswerPage> ofBackup = reading.overview() == null ? Optional.empty() : new BackupAnswers(intent, id, reading).known();
+        Optional<AnswerPage> ofBackup =
+                reading.overview() == null ? Optional.empty() : new BackupAnswers(intent, id, reading).known();
         if (ofBackup.isPresent()) {
             return ofBackup;
         }

@@ -34,7 +34,8 @@ final class BackupAnswers {
                 ? new AnswerPage(
                         "The result of the " + what + " is unknown",
                         "warn",
-                        List.of("The result is not among the newest decisions. The page of the guest shows its backups."),
+                        List.of(
+                                "The result is not among the newest decisions. The page of the guest shows its backups."),
                         false,
                         "")
                 : waiting("Accepted", "", List.of("Waiting for the " + what + " to begin.")));
@@ -51,21 +52,28 @@ final class BackupAnswers {
     }
 
     private Optional<AnswerPage> result(Decision decision) {
-        return Optional.ofNullable(switch (decision.event()) {
-            case BackupEvent.BackupFiled filed when id.equals(filed.commandId()) ->
-                new AnswerPage(
-                        "The backup is made",
-                        "ok",
-                        List.of(BackupText.made(filed.guest(), filed.backup()), "Only a proof shows that it can be restored."),
-                        false,
-                        "");
-            case BackupEvent.BackupFailureFiled filed when id.equals(filed.commandId()) ->
-                ended("The backup failed", "bad", List.of(BackupText.failed(filed.guest(), filed.failure())));
-            case BackupEvent.ProofFiled filed when id.equals(filed.commandId()) -> receipt(filed.guest(), filed.proof());
-            case BackupEvent.BackupRequestGivenUp given when id.equals(given.commandId()) ->
-                ended("The " + what + " was given up", "bad", List.of("Reason: " + given.reason() + "."));
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (decision.event()) {
+                    case BackupEvent.BackupFiled filed
+                    when id.equals(filed.commandId()) ->
+                        new AnswerPage(
+                                "The backup is made",
+                                "ok",
+                                List.of(
+                                        BackupText.made(filed.guest(), filed.backup()),
+                                        "Only a proof shows that it can be restored."),
+                                false,
+                                "");
+                    case BackupEvent.BackupFailureFiled filed
+                    when id.equals(filed.commandId()) ->
+                        ended("The backup failed", "bad", List.of(BackupText.failed(filed.guest(), filed.failure())));
+                    case BackupEvent.ProofFiled filed
+                    when id.equals(filed.commandId()) -> receipt(filed.guest(), filed.proof());
+                    case BackupEvent.BackupRequestGivenUp given
+                    when id.equals(given.commandId()) ->
+                        ended("The " + what + " was given up", "bad", List.of("Reason: " + given.reason() + "."));
+                    default -> null;
+                });
     }
 
     private AnswerPage receipt(String guest, Proof proof) {
@@ -80,16 +88,21 @@ final class BackupAnswers {
     private Optional<AnswerPage> underWay(GuestBackups guest) {
         Backups backups = guest.backups();
         boolean isOrdered = backups.order() != null && id.equals(backups.order().commandId());
-        if (!isOrdered && (backups.request() == null || !id.equals(backups.request().commandId()))) {
+        if (!isOrdered
+                && (backups.request() == null || !id.equals(backups.request().commandId()))) {
             return Optional.empty();
         }
         String activity = guest.activity().orElseThrow() + ".";
         if (!Offers.isCurrent(reading)) {
             return Optional.of(waiting("The console has no current data", "warn", List.of("Last known: " + activity)));
         }
-        return Optional.of(isOrdered
-                ? waiting("The " + what + " is under way", "", List.of(Character.toUpperCase(activity.charAt(0)) + activity.substring(1)))
-                : waiting("The " + what + " has not begun yet", "", List.of("Now: " + activity)));
+        return Optional.of(
+                isOrdered
+                        ? waiting(
+                                "The " + what + " is under way",
+                                "",
+                                List.of(Character.toUpperCase(activity.charAt(0)) + activity.substring(1)))
+                        : waiting("The " + what + " has not begun yet", "", List.of("Now: " + activity)));
     }
 
     private AnswerPage ended(String title, String tone, List<String> lines) {

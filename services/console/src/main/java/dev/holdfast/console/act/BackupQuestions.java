@@ -22,7 +22,8 @@ final class BackupQuestions {
     BackupQuestions(Reading reading, String name) {
         this.reading = reading;
         this.state = reading.overview().state();
-        this.guest = new BackupLines(state, reading.at(), reading.secrets()).of(name).orElseThrow();
+        this.guest =
+                new BackupLines(state, reading.at(), reading.secrets()).of(name).orElseThrow();
         this.name = name;
     }
 
@@ -30,7 +31,8 @@ final class BackupQuestions {
         return ask(
                 new OperatorCommand.RequestBackup(name),
                 "Back up " + name + " now",
-                name + " is replicated now. Another node then sends the changes to the target " + guest.policy().to() + ".",
+                name + " is replicated now. Another node then sends the changes to the target "
+                        + guest.policy().to() + ".",
                 name + " is not interrupted.");
     }
 
@@ -39,15 +41,18 @@ final class BackupQuestions {
         return ask(
                 new OperatorCommand.RequestProof(name, null),
                 "Prove the backup of " + name + " now",
-                "A node restores the newest backup (" + Backup.shortId(newest.id()) + ", " + Size.of(newest.bytes()) + ", data "
-                        + BackupText.age(newest.dataAt(), reading.at()) + " old), starts the copy and asks its probe.",
+                "A node restores the newest backup (" + Backup.shortId(newest.id()) + ", " + Size.of(newest.bytes())
+                        + ", data " + BackupText.age(newest.dataAt(), reading.at())
+                        + " old), starts the copy and asks its probe.",
                 "The copy has no network and is deleted afterwards. " + name + " itself is not touched.");
     }
 
     private Question ask(OperatorCommand.Request request, String act, String what, String harm) {
         DryRun run = DryRun.of(state, request);
         if (!run.answer().accepted()) {
-            return Question.impossible("Not possible now: " + act, List.of("The cluster would answer: " + run.answer().answer() + "."));
+            return Question.impossible(
+                    "Not possible now: " + act,
+                    List.of("The cluster would answer: " + run.answer().answer() + "."));
         }
         List<String> facts = new ArrayList<>(List.of(what, harm, "So far: " + guest.summary() + "."));
         guest.activity().ifPresent(activity -> facts.add("Now: " + activity + "."));

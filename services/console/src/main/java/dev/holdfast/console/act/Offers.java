@@ -68,8 +68,10 @@ final class Offers {
             case SWITCH_OVER -> guest.isWanted() && guest.phase() instanceof GuestPhase.Running && guest.move() == null;
             case CLEAR -> inError;
             case RESUME -> guest.replication().isPaused();
-            case BACK_UP -> guest.spec().backup() != null && guest.backupsOrNone().request() == null;
-            case PROVE -> fits(Act.BACK_UP, guest) && guest.backupsOrNone().newest().isPresent();
+            case BACK_UP ->
+                guest.spec().backup() != null && guest.backupsOrNone().request() == null;
+            case PROVE ->
+                fits(Act.BACK_UP, guest) && guest.backupsOrNone().newest().isPresent();
             case ACCEPT_LOSS ->
                 guest.isWanted()
                         && guest.waiting() != null

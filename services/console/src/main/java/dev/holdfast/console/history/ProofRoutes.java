@@ -34,7 +34,8 @@ public final class ProofRoutes {
     }
 
     /** Reads the log in turn with the other readings of the past. */
-    public static ProofRoutes open(ClusterConfig config, Supplier<ClusterAccess> access, JournalPast past, Readings readings) {
+    public static ProofRoutes open(
+            ClusterConfig config, Supplier<ClusterAccess> access, JournalPast past, Readings readings) {
         return new ProofRoutes(
                 config.name(),
                 filter -> past.inTurn(() -> {
@@ -54,14 +55,22 @@ public final class ProofRoutes {
         if (reading.overview() == null) {
             throw Failure.noAnswer(reading.problem());
         }
-        String year = request.parameter("year").orElse("" + reading.at().atZone(ZoneOffset.UTC).getYear()).strip();
-        BackupLedger ledger = ledgers.apply(ProofReport.year(year, request.parameter("guest").orElse(null), reading.at()));
-        ProofReport report = ProofReport.of(cluster, ledger, reading.overview().state(), reading.secrets(), reading.at());
+        String year = request.parameter("year")
+                .orElse("" + reading.at().atZone(ZoneOffset.UTC).getYear())
+                .strip();
+        BackupLedger ledger =
+                ledgers.apply(ProofReport.year(year, request.parameter("guest").orElse(null), reading.at()));
+        ProofReport report =
+                ProofReport.of(cluster, ledger, reading.overview().state(), reading.secrets(), reading.at());
         String disposition = request.parameter("download").isPresent() ? "attachment" : "inline";
         return new Response.Content(
                 200,
                 "text/html; charset=utf-8",
                 ProofsPage.of(report).getBytes(StandardCharsets.UTF_8),
-                Map.of("Content-Security-Policy", POLICY, "Content-Disposition", disposition + "; filename=\"proofs-" + year + ".html\""));
+                Map.of(
+                        "Content-Security-Policy",
+                        POLICY,
+                        "Content-Disposition",
+                        disposition + "; filename=\"proofs-" + year + ".html\""));
     }
 }

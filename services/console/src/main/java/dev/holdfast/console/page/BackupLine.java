@@ -13,7 +13,8 @@ import dev.holdfast.view.backup.GuestBackups;
 public record BackupLine(String tone, String summary, String newest) {
 
     static BackupLine of(GuestBackups backups, Situation situation) {
-        boolean needsYou = situation.findings(backups.guest()).stream().anyMatch(found -> found.area() == Finding.Area.BACKUP);
+        boolean needsYou =
+                situation.findings(backups.guest()).stream().anyMatch(found -> found.area() == Finding.Area.BACKUP);
         String sound = situation.isOld() ? "old" : "ok";
         return new BackupLine(
                 needsYou ? "warn" : backups.isSound() ? sound : "off",

@@ -27,8 +27,14 @@ import java.util.stream.Stream;
  * @param proofs the link to every proof of the year
  */
 public record BackupPanel(
-        BackupLine line, String activity, BackupProgress progress, List<String> setbacks, List<Row> rows, TargetRoom room,
-        String proofs, int year) {
+        BackupLine line,
+        String activity,
+        BackupProgress progress,
+        List<String> setbacks,
+        List<Row> rows,
+        TargetRoom room,
+        String proofs,
+        int year) {
 
     /**
      * One of the recent backups.
@@ -41,13 +47,17 @@ public record BackupPanel(
         Backups backups = guest.backups();
         List<Proof> proofs = proofs(guest, situation.reading());
         int year = situation.at().atZone(ZoneOffset.UTC).getYear();
-        boolean isMeasured = backups.order() != null && backups.progress() != null && backups.progress().total() > 0;
+        boolean isMeasured = backups.order() != null
+                && backups.progress() != null
+                && backups.progress().total() > 0;
         return new BackupPanel(
                 BackupLine.of(guest, situation),
                 guest.activity().map(BackupPanel::capital).orElse(""),
                 isMeasured && !situation.isOld() ? backups.progress() : null,
                 guest.setbacks().stream().map(BackupPanel::capital).toList(),
-                backups.recent().reversed().stream().map(backup -> row(backup, backups, proofs, situation.at())).toList(),
+                backups.recent().reversed().stream()
+                        .map(backup -> row(backup, backups, proofs, situation.at()))
+                        .toList(),
                 TargetRoom.of(situation.backups().guests()).stream()
                         .filter(room -> room.target().equals(guest.policy().to()))
                         .findFirst()
@@ -59,18 +69,25 @@ public record BackupPanel(
     /** The state holds the last proofs, and the newest events may hold some more. */
     private static List<Proof> proofs(GuestBackups guest, Reading reading) {
         Stream<Proof> filed = Reading.decisions(reading.events()).stream()
-                .flatMap(decision -> decision.event() instanceof BackupEvent.ProofFiled it && it.guest().equals(guest.guest())
+                .flatMap(decision -> decision.event() instanceof BackupEvent.ProofFiled it
+                                && it.guest().equals(guest.guest())
                         ? Stream.of(it.proof())
                         : Stream.empty());
-        return Stream.concat(filed, Stream.of(guest.backups().proven(), guest.backups().unproven()))
+        return Stream.concat(
+                        filed,
+                        Stream.of(guest.backups().proven(), guest.backups().unproven()))
                 .filter(proof -> proof != null && proof.verdict() != Proof.Verdict.NOT_PROVEN)
                 .toList();
     }
 
     private static Row row(Backup backup, Backups backups, List<Proof> proofs, Instant now) {
-        Optional<Proof> last = proofs.stream().filter(proof -> backup.id().equals(proof.backup())).max(Comparator.comparing(Proof::at));
-        boolean hasFailed = last.map(proof -> proof.verdict() == Proof.Verdict.FAILED).orElse(backups.hasFailedItsProof(backup));
-        String when = last.map(proof -> BackupText.age(proof.at(), now) + " ago").orElse("");
+        Optional<Proof> last = proofs.stream()
+                .filter(proof -> backup.id().equals(proof.backup()))
+                .max(Comparator.comparing(Proof::at));
+        boolean hasFailed =
+                last.map(proof -> proof.verdict() == Proof.Verdict.FAILED).orElse(backups.hasFailedItsProof(backup));
+        String when =
+                last.map(proof -> BackupText.age(proof.at(), now) + " ago").orElse("");
         return new Row(
                 Backup.shortId(backup.id()),
                 BackupText.age(backup.dataAt(), now),

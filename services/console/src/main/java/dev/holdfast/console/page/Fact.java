@@ -66,7 +66,9 @@ public record Fact(String name, String value) {
         return policy == null
                 ? ""
                 : "to " + policy.to() + " every " + DurationText.of(policy.every())
-                        + (policy.prove() == null ? ", proofs are off" : ", a proof every " + DurationText.of(policy.prove()));
+                        + (policy.prove() == null
+                                ? ", proofs are off"
+                                : ", a proof every " + DurationText.of(policy.prove()));
     }
 
     private static String word(Enum<?> value) {

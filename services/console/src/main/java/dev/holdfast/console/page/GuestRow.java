@@ -61,7 +61,11 @@ public record GuestRow(
                         ? ""
                         : Times.age(Objects.requireNonNullElse(
                                 outage.silent(), outage.recovered().outage())),
-                situation.backups().of(guest.name()).map(backups -> BackupLine.of(backups, situation)).orElse(null));
+                situation
+                        .backups()
+                        .of(guest.name())
+                        .map(backups -> BackupLine.of(backups, situation))
+                        .orElse(null));
     }
 
     /** Only its own node probes a guest, and a silent node reports nothing. */

@@ -43,9 +43,17 @@ final class Sections {
     Screen screen(Moment moment) {
         List<Part> parts = new ArrayList<>(
                 switch (address.path()) {
-                    case "/" -> List.of(needs(), guests(), nodes(), targets(), alerts(), events(NEWEST_EVENTS), outages());
+                    case "/" ->
+                        List.of(needs(), guests(), nodes(), targets(), alerts(), events(NEWEST_EVENTS), outages());
                     case "/guest" ->
-                        List.of(guest(), needs(), specification(), copies(), backups(), events(NEWEST_EVENTS), outages());
+                        List.of(
+                                guest(),
+                                needs(),
+                                specification(),
+                                copies(),
+                                backups(),
+                                events(NEWEST_EVENTS),
+                                outages());
                     case "/node" -> List.of(node(), needs(), guests(), events(NEWEST_EVENTS));
                     case "/guests" -> List.of(guests());
                     case "/copies" -> List.of(copies());

@@ -39,7 +39,19 @@ class BackupActsTest {
                 cluster -> cluster.guests().get("db").backupsOrNone().order() != null);
         BackupOrder order = order();
         Backup backup = new Backup(
-                ID, "vault", order.node(), order.replica(), desk.now, desk.now, 3, 2_048, 512, true, Duration.ofSeconds(2), "restic", "");
+                ID,
+                "vault",
+                order.node(),
+                order.replica(),
+                desk.now,
+                desk.now,
+                3,
+                2_048,
+                512,
+                true,
+                Duration.ofSeconds(2),
+                "restic",
+                "");
         report(new BackupReport.BackupMade(
                 "db", order.node(), order.incarnation(), order.number(), backup, new TargetFacts(true, null, null)));
     }
@@ -61,18 +73,45 @@ class BackupActsTest {
 
         // The order comes with a later heartbeat, and the desk folds none.
         BackupOrder order = new BackupOrder(
-                desk.state.decisions() + 1, BackupOrder.Kind.PROVE, "c", desk.state.node("c").incarnation(), "vault", ID, null, null,
-                false, form.get("id"));
+                desk.state.decisions() + 1,
+                BackupOrder.Kind.PROVE,
+                "c",
+                desk.state.node("c").incarnation(),
+                "vault",
+                ID,
+                null,
+                null,
+                false,
+                form.get("id"));
         desk.state = Fold.apply(desk.state.withDecision(), new BackupEvent.ProveBackup("db", order));
 
         report(new BackupReport.BackupUnderWay(
-                "db", order.node(), order.incarnation(), order.number(), new BackupProgress("restoring", 1_024, 2_048)));
+                "db",
+                order.node(),
+                order.incarnation(),
+                order.number(),
+                new BackupProgress("restoring", 1_024, 2_048)));
         desk.events.clear();
         desk.restartConsole();
-        assertThat(text(desk.get(OPERATOR, answer))).contains("restoring, 1.0 KiB of 2.0 KiB (50 %)", "loads itself again");
+        assertThat(text(desk.get(OPERATOR, answer)))
+                .contains("restoring, 1.0 KiB of 2.0 KiB (50 %)", "loads itself again");
 
-        report(new BackupReport.ProofFailed("db", order.node(), order.incarnation(), order.number(), new Proof(
-                Proof.Verdict.FAILED, ID, "vault", order.node(), desk.now, desk.now, 2_048, Duration.ofSeconds(3), null, "<i>500</i>")));
+        report(new BackupReport.ProofFailed(
+                "db",
+                order.node(),
+                order.incarnation(),
+                order.number(),
+                new Proof(
+                        Proof.Verdict.FAILED,
+                        ID,
+                        "vault",
+                        order.node(),
+                        desk.now,
+                        desk.now,
+                        2_048,
+                        Duration.ofSeconds(3),
+                        null,
+                        "<i>500</i>")));
         assertThat(text(desk.get(OPERATOR, answer)))
                 .contains("The proof failed", "Because: &lt;i&gt;500", "Ask again")
                 .doesNotContain("loads itself again");
@@ -90,6 +129,8 @@ class BackupActsTest {
     void theQuestionSaysBeforehandWhyTheClusterWouldRefuse() {
         desk.decide(new OperatorCommand("pause", "oncall", "", desk.now, new OperatorCommand.PauseReplication("db")));
 
-        assertThat(text(desk.get(ADMIN, BACK_UP))).contains("replicate resume db").doesNotContain("action=\"/act\"");
+        assertThat(text(desk.get(ADMIN, BACK_UP)))
+                .contains("replicate resume db")
+                .doesNotContain("action=\"/act\"");
     }
 }

@@ -25,7 +25,16 @@ class ProofRoutesTest {
 
     private BackupLedger ledger(BackupLedger.Filter filter) {
         Proof proof = new Proof(
-                Proof.Verdict.NOT_PROVEN, null, "vault", "c", null, reading.at(), 0, null, null, "said " + SampleReadings.SECRET);
+                Proof.Verdict.NOT_PROVEN,
+                null,
+                "vault",
+                "c",
+                null,
+                reading.at(),
+                0,
+                null,
+                null,
+                "said " + SampleReadings.SECRET);
         Cause cause = new Cause(Rule.BACKUP, new Position("replica.reports", 1), 1, List.of());
         BackupLedger ledger = new BackupLedger(filter);
         ledger.see(new Decision(4711, cause, new BackupEvent.ProofFiled("billing", 1, null, proof)), reading.at());

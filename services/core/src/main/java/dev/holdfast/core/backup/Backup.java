@@ -20,8 +20,19 @@ import java.time.Instant;
  * @param remarks what restic wrote to its standard error, without secrets; empty if nothing
  */
 public record Backup(
-        String id, String target, String node, Snapshot replica, Instant dataAt, Instant at, long files, long bytes,
-        long added, boolean first, Duration took, String engine, String remarks) {
+        String id,
+        String target,
+        String node,
+        Snapshot replica,
+        Instant dataAt,
+        Instant at,
+        long files,
+        long bytes,
+        long added,
+        boolean first,
+        Duration took,
+        String engine,
+        String remarks) {
 
     /** The first digits of an id, as restic shows them. */
     public static String shortId(String id) {

@@ -15,8 +15,16 @@ import java.time.Duration;
  * @param commandId the command that asked for it; null if it was due
  */
 public record BackupOrder(
-        long number, Kind kind, String node, Incarnation incarnation, String target, String backup, Snapshot replica,
-        Duration replicaAge, boolean thorough, String commandId) {
+        long number,
+        Kind kind,
+        String node,
+        Incarnation incarnation,
+        String target,
+        String backup,
+        Snapshot replica,
+        Duration replicaAge,
+        boolean thorough,
+        String commandId) {
 
     /** What is to be done. */
     public enum Kind {

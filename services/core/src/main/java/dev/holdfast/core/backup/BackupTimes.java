@@ -26,9 +26,21 @@ import java.util.Map;
  * @param restUntil until when nothing is ordered after an internal error; null for none
  */
 public record BackupTimes(
-        Duration since, Map<String, Duration> replicas, Duration ordered, Duration heard, Duration made, Duration thorough,
-        BackupRetry makeRetry, Duration proved, int verdicts, BackupRetry proofRetry, Duration unprovenSince, List<String> bad,
-        String suspect, BackupWait request, Duration restUntil) {
+        Duration since,
+        Map<String, Duration> replicas,
+        Duration ordered,
+        Duration heard,
+        Duration made,
+        Duration thorough,
+        BackupRetry makeRetry,
+        Duration proved,
+        int verdicts,
+        BackupRetry proofRetry,
+        Duration unprovenSince,
+        List<String> bad,
+        String suspect,
+        BackupWait request,
+        Duration restUntil) {
 
     public BackupTimes {
         replicas = Sorted.map(replicas);
@@ -37,7 +49,8 @@ public record BackupTimes(
 
     /** Of a guest whose backups to a target begin now. */
     public static BackupTimes beginning(Duration now) {
-        return new BackupTimes(now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null);
+        return new BackupTimes(
+                now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null);
     }
 
     /** Whether no backup was made for twice the interval. */

@@ -19,8 +19,17 @@ import java.util.Optional;
  * @param times what the next order is decided by; null if the guest is not backed up
  */
 public record Backups(
-        BackupOrder order, BackupProgress progress, BackupRequest request, String waiting, boolean late, List<Backup> recent,
-        BackupFailure failure, Proof proven, Proof unproven, TargetFacts target, BackupTimes times) {
+        BackupOrder order,
+        BackupProgress progress,
+        BackupRequest request,
+        String waiting,
+        boolean late,
+        List<Backup> recent,
+        BackupFailure failure,
+        Proof proven,
+        Proof unproven,
+        TargetFacts target,
+        BackupTimes times) {
 
     public static final int RECENT_KEPT = 8;
 
@@ -32,8 +41,16 @@ public record Backups(
 
     /** Without times. */
     public Backups(
-            BackupOrder order, BackupProgress progress, BackupRequest request, String waiting, boolean late, List<Backup> recent,
-            BackupFailure failure, Proof proven, Proof unproven, TargetFacts target) {
+            BackupOrder order,
+            BackupProgress progress,
+            BackupRequest request,
+            String waiting,
+            boolean late,
+            List<Backup> recent,
+            BackupFailure failure,
+            Proof proven,
+            Proof unproven,
+            TargetFacts target) {
         this(order, progress, request, waiting, late, recent, failure, proven, unproven, target, null);
     }
 
@@ -44,7 +61,9 @@ public record Backups(
 
     /** The newest of the recent backups that has not failed its own proof. */
     public Optional<Backup> good() {
-        return recent.reversed().stream().filter(backup -> !hasFailedItsProof(backup)).findFirst();
+        return recent.reversed().stream()
+                .filter(backup -> !hasFailedItsProof(backup))
+                .findFirst();
     }
 
     public Optional<Backup> newest() {

@@ -15,8 +15,16 @@ import java.time.Instant;
  * @param detail what the probe said, or why there is no proof; without secrets
  */
 public record Proof(
-        Verdict verdict, String backup, String target, String node, Instant dataAt, Instant at, long bytes,
-        Duration restoreTook, Duration answerTook, String detail) {
+        Verdict verdict,
+        String backup,
+        String target,
+        String node,
+        Instant dataAt,
+        Instant at,
+        long bytes,
+        Duration restoreTook,
+        Duration answerTook,
+        String detail) {
 
     /** How it ended. */
     public enum Verdict {

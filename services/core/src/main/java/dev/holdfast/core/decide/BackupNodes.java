@@ -35,25 +35,40 @@ record BackupNodes(List<String> ranked, String obstacle) {
 
     /** For a backup that is due: a fresh replica of a running guest, the newest one of any other. */
     static BackupNodes forBackup(ClusterState state, GuestState guest) {
-        Optional<Snapshot> newest = holders(state, guest).map(guest.replicas()::get).max(Snapshot.NEWEST_LAST);
+        Optional<Snapshot> newest =
+                holders(state, guest).map(guest.replicas()::get).max(Snapshot.NEWEST_LAST);
         if (newest.isEmpty()) {
             return none("no other node holds a replica of it");
         }
         return switch (guest.phase()) {
-            case GuestPhase.Idle _, GuestPhase.Errored _ -> holding(state, guest, replica -> replica.isAtLeast(newest.get()),
-                    "no node that holds its newest replica is live and in service");
-            case GuestPhase.Running running -> holding(state, guest, replica -> isFresh(state, guest, running, replica),
-                    guest.replication().isPaused()
-                            ? "its replication is paused, so its replicas are old"
-                            : "no other node that is live and in service holds a fresh replica");
-            case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Starting _, GuestPhase.Stopping _, GuestPhase.Handing _ ->
-                none("it is being started, stopped or moved");
+            case GuestPhase.Idle _, GuestPhase.Errored _ ->
+                holding(
+                        state,
+                        guest,
+                        replica -> replica.isAtLeast(newest.get()),
+                        "no node that holds its newest replica is live and in service");
+            case GuestPhase.Running running ->
+                holding(
+                        state,
+                        guest,
+                        replica -> isFresh(state, guest, running, replica),
+                        guest.replication().isPaused()
+                                ? "its replication is paused, so its replicas are old"
+                                : "no other node that is live and in service holds a fresh replica");
+            case GuestPhase.Promoting _,
+                    GuestPhase.Promoted _,
+                    GuestPhase.Starting _,
+                    GuestPhase.Stopping _,
+                    GuestPhase.Handing _ -> none("it is being started, stopped or moved");
         };
     }
 
     /** @param needs null while the snapshot for the request is not taken */
     static BackupNodes forRequest(ClusterState state, GuestState guest, Snapshot needs) {
-        return holding(state, guest, replica -> needs != null && replica.isAtLeast(needs),
+        return holding(
+                state,
+                guest,
+                replica -> needs != null && replica.isAtLeast(needs),
                 "the snapshot for this request has not reached another node that is live and in service");
     }
 
@@ -69,7 +84,11 @@ record BackupNodes(List<String> ranked, String obstacle) {
                 .toList();
         return fit.isEmpty()
                 ? none("no node could start a copy of it for a proof")
-                : new BackupNodes(fit.stream().filter(node -> node.equals(fit.getFirst()) || !guest.mayRunOn(node)).toList(), null);
+                : new BackupNodes(
+                        fit.stream()
+                                .filter(node -> node.equals(fit.getFirst()) || !guest.mayRunOn(node))
+                                .toList(),
+                        null);
     }
 
     static boolean isInService(ClusterState state, String node) {
@@ -79,7 +98,8 @@ record BackupNodes(List<String> ranked, String obstacle) {
     /** The guest for which that node has an order. */
     static Optional<GuestState> servedBy(ClusterState state, String node) {
         return state.guests().values().stream()
-                .filter(guest -> guest.backupsOrNone().order() != null && guest.backups().order().node().equals(node))
+                .filter(guest -> guest.backupsOrNone().order() != null
+                        && guest.backups().order().node().equals(node))
                 .findFirst();
     }
 
@@ -94,7 +114,8 @@ record BackupNodes(List<String> ranked, String obstacle) {
     /** By the last heartbeat of the node that took it; empty if its machine has restarted since. */
     static Optional<Duration> ageByOwner(ClusterState state, Snapshot snapshot) {
         NodeState owner = state.node(snapshot.owner());
-        if (owner.incarnation() == null || owner.incarnation().boot() != snapshot.ownerIncarnation().boot()) {
+        if (owner.incarnation() == null
+                || owner.incarnation().boot() != snapshot.ownerIncarnation().boot()) {
             return Optional.empty();
         }
         Duration age = owner.sentAt().minus(snapshot.takenAt());
@@ -102,15 +123,23 @@ record BackupNodes(List<String> ranked, String obstacle) {
     }
 
     private static boolean isFresh(ClusterState state, GuestState guest, GuestPhase.Running running, Snapshot replica) {
-        Duration limit = guest.spec().replication().interval().multipliedBy(FRESH_INTERVALS).plus(ON_ITS_WAY);
+        Duration limit = guest.spec()
+                .replication()
+                .interval()
+                .multipliedBy(FRESH_INTERVALS)
+                .plus(ON_ITS_WAY);
         return replica.epoch() == running.runner().epoch()
                 && state.node(running.runner().node()).isLive()
-                && ageByOwner(state, replica).filter(age -> age.compareTo(limit) <= 0).isPresent();
+                && ageByOwner(state, replica)
+                        .filter(age -> age.compareTo(limit) <= 0)
+                        .isPresent();
     }
 
-    private static BackupNodes holding(ClusterState state, GuestState guest, Predicate<Snapshot> isGood, String otherwise) {
+    private static BackupNodes holding(
+            ClusterState state, GuestState guest, Predicate<Snapshot> isGood, String otherwise) {
         List<String> ranked = holders(state, guest)
-                .filter(node -> isInService(state, node) && isGood.test(guest.replicas().get(node)))
+                .filter(node ->
+                        isInService(state, node) && isGood.test(guest.replicas().get(node)))
                 .sorted(untriedFirst(guest.backups().times().makeRetry()).thenComparing(leastBusyFirst(state)))
                 .toList();
         return ranked.isEmpty() ? none(otherwise) : new BackupNodes(ranked, null);
@@ -119,14 +148,19 @@ record BackupNodes(List<String> ranked, String obstacle) {
     /** What a node held before its volume became live is no replica any more. */
     private static Stream<String> holders(ClusterState state, GuestState guest) {
         return state.settings().nodes().stream()
-                .filter(node -> guest.replicas().containsKey(node) && !guest.mayRunOn(node) && !guest.liveCopies().contains(node));
+                .filter(node -> guest.replicas().containsKey(node)
+                        && !guest.mayRunOn(node)
+                        && !guest.liveCopies().contains(node));
     }
 
     private static Comparator<String> untriedFirst(BackupRetry retry) {
-        return Comparator.comparingInt(node -> retry == null ? -1 : retry.nodes().indexOf(node));
+        return Comparator.comparingInt(
+                node -> retry == null ? -1 : retry.nodes().indexOf(node));
     }
 
     private static Comparator<String> leastBusyFirst(ClusterState state) {
-        return Comparator.comparingLong(node -> state.guests().values().stream().filter(guest -> guest.mayRunOn(node)).count());
+        return Comparator.comparingLong(node -> state.guests().values().stream()
+                .filter(guest -> guest.mayRunOn(node))
+                .count());
     }
 }

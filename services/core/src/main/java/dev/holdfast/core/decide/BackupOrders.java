@@ -71,7 +71,8 @@ final class BackupOrders {
         if (order == null) {
             return;
         }
-        if (!turn.state().node(order.node()).isActing(order.incarnation()) || !turn.state().isNode(order.node())) {
+        if (!turn.state().node(order.node()).isActing(order.incarnation())
+                || !turn.state().isNode(order.node())) {
             withdraw(guest(), order.node() + " is gone or has restarted");
         } else if (schedule().isOver(LONGEST_SILENCE, schedule().times().heard())) {
             withdraw(guest(), order.node() + " has reported nothing for " + AlertWords.span(LONGEST_SILENCE));
@@ -89,7 +90,8 @@ final class BackupOrders {
     private void noteWhatIsDue() {
         BackupSchedule schedule = schedule();
         Backups backups = schedule.backups();
-        boolean isAtWork = backups.order() != null && !schedule.isOver(UNDISTURBED, backups.times().ordered());
+        boolean isAtWork = backups.order() != null
+                && !schedule.isOver(UNDISTURBED, backups.times().ordered());
         if (!backups.late() && !isAtWork && hasData() && backups.times().isLate(schedule.policy(), schedule.now())) {
             turn.decide(Rule.BACKUP, new BackupEvent.BackupLate(name));
         }
@@ -152,15 +154,19 @@ final class BackupOrders {
             return nodes.obstacle();
         }
         Optional<String> chosen = nodes.ranked().stream()
-                .filter(node -> BackupNodes.servedBy(turn.state(), node).filter(other -> !other.name().equals(name)).isEmpty())
+                .filter(node -> BackupNodes.servedBy(turn.state(), node)
+                        .filter(other -> !other.name().equals(name))
+                        .isEmpty())
                 .findFirst()
                 .or(() -> nodes.ranked().stream()
-                        .filter(node -> givesWay(BackupNodes.servedBy(turn.state(), node).orElseThrow(), kind))
+                        .filter(node -> givesWay(
+                                BackupNodes.servedBy(turn.state(), node).orElseThrow(), kind))
                         .findFirst());
         if (chosen.isEmpty()) {
             return "each node that could do it works for another guest";
         }
-        String reason = "it gives way to " + (kind == BackupOrder.Kind.MAKE ? "a backup of " : "a requested proof of ") + name;
+        String reason =
+                "it gives way to " + (kind == BackupOrder.Kind.MAKE ? "a backup of " : "a requested proof of ") + name;
         if (guest().backups().order() != null) {
             withdraw(guest(), reason);
         }
@@ -175,23 +181,42 @@ final class BackupOrders {
         }
         return request(kind) == null
                 ? BackupNodes.forBackup(turn.state(), guest())
-                : BackupNodes.forRequest(turn.state(), guest(), schedule().times().request().needs());
+                : BackupNodes.forRequest(
+                        turn.state(), guest(), schedule().times().request().needs());
     }
 
     private BackupEvent make(String node) {
         BackupRequest request = request(BackupOrder.Kind.MAKE);
-        return new BackupEvent.MakeBackup(name, new BackupOrder(
-                turn.state().decisions() + 1, BackupOrder.Kind.MAKE, node, turn.state().node(node).incarnation(), schedule().policy().to(),
-                newest(), guest().replicas().get(node), BackupNodes.age(turn.state(), guest(), node), schedule().isThoroughDue(),
-                request == null ? null : request.commandId()));
+        return new BackupEvent.MakeBackup(
+                name,
+                new BackupOrder(
+                        turn.state().decisions() + 1,
+                        BackupOrder.Kind.MAKE,
+                        node,
+                        turn.state().node(node).incarnation(),
+                        schedule().policy().to(),
+                        newest(),
+                        guest().replicas().get(node),
+                        BackupNodes.age(turn.state(), guest(), node),
+                        schedule().isThoroughDue(),
+                        request == null ? null : request.commandId()));
     }
 
     private BackupEvent prove(String node) {
         BackupRequest request = request(BackupOrder.Kind.PROVE);
-        return new BackupEvent.ProveBackup(name, new BackupOrder(
-                turn.state().decisions() + 1, BackupOrder.Kind.PROVE, node, turn.state().node(node).incarnation(), schedule().policy().to(),
-                request == null || request.backup() == null ? newest() : request.backup(), null, null,
-                request == null && schedule().takesAnOlderBackup(), request == null ? null : request.commandId()));
+        return new BackupEvent.ProveBackup(
+                name,
+                new BackupOrder(
+                        turn.state().decisions() + 1,
+                        BackupOrder.Kind.PROVE,
+                        node,
+                        turn.state().node(node).incarnation(),
+                        schedule().policy().to(),
+                        request == null || request.backup() == null ? newest() : request.backup(),
+                        null,
+                        null,
+                        request == null && schedule().takesAnOlderBackup(),
+                        request == null ? null : request.commandId()));
     }
 
     /** Null unless a person asked for that. */

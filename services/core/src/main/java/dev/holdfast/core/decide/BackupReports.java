@@ -42,12 +42,15 @@ final class BackupReports {
             case BackupReport.BackupUnderWay underWay ->
                 turn.observe(state -> BackupObservation.underWay(state, name, bounded(underWay.progress())));
             case BackupReport.BackupMade made when makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, made));
-            case BackupReport.BackupFailed failed when makes -> {
+            case BackupReport.BackupFailed failed
+            when makes -> {
                 BackupFailure failure = failed.failure();
                 turn.decide(Rule.OWN_REPORT, failed(name, order, failure.kind(), failure.reason(), failure.at()));
             }
-            case BackupReport.BackupProven proven when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, proven.proof(), true));
-            case BackupReport.ProofFailed failed when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, failed.proof(), false));
+            case BackupReport.BackupProven proven
+            when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, proven.proof(), true));
+            case BackupReport.ProofFailed failed
+            when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, failed.proof(), false));
             default -> {}
         }
     }
@@ -63,27 +66,51 @@ final class BackupReports {
     }
 
     private static BackupProgress bounded(BackupProgress progress) {
-        return new BackupProgress(StoredText.masked(text(progress.step())), Math.max(0, progress.done()), Math.max(0, progress.total()));
+        return new BackupProgress(
+                StoredText.masked(text(progress.step())), Math.max(0, progress.done()), Math.max(0, progress.total()));
     }
 
     private static BackupEvent filed(String guest, BackupOrder order, BackupReport.BackupMade made) {
         Backup backup = made.backup();
         Snapshot replica = backup.replica();
-        if (!isId(backup.id()) || backup.id().length() != WHOLE_ID
-                || replica.id().length() > LONGEST_NAME || replica.owner().length() > LONGEST_NAME) {
-            return failed(guest, order, BackupFailure.Kind.OTHER, "the node reported a backup with an invalid id", backup.at());
+        if (!isId(backup.id())
+                || backup.id().length() != WHOLE_ID
+                || replica.id().length() > LONGEST_NAME
+                || replica.owner().length() > LONGEST_NAME) {
+            return failed(
+                    guest,
+                    order,
+                    BackupFailure.Kind.OTHER,
+                    "the node reported a backup with an invalid id",
+                    backup.at());
         }
         if (!replica.isAtLeast(order.replica())) {
-            return failed(guest, order, BackupFailure.Kind.SOURCE, "the node read an older replica than the one ordered", backup.at());
+            return failed(
+                    guest,
+                    order,
+                    BackupFailure.Kind.SOURCE,
+                    "the node read an older replica than the one ordered",
+                    backup.at());
         }
         Backup kept = new Backup(
-                backup.id(), order.target(), order.node(), replica, backup.dataAt(), backup.at(), Math.max(0, backup.files()),
-                Math.max(0, backup.bytes()), Math.max(0, backup.added()), backup.first(), backup.took(), StoredText.of(backup.engine()),
+                backup.id(),
+                order.target(),
+                order.node(),
+                replica,
+                backup.dataAt(),
+                backup.at(),
+                Math.max(0, backup.files()),
+                Math.max(0, backup.bytes()),
+                Math.max(0, backup.added()),
+                backup.first(),
+                backup.took(),
+                StoredText.of(backup.engine()),
                 text(backup.remarks()));
         return new BackupEvent.BackupFiled(guest, order.number(), order.commandId(), kept, made.target());
     }
 
-    private static BackupEvent failed(String guest, BackupOrder order, BackupFailure.Kind kind, String reason, Instant at) {
+    private static BackupEvent failed(
+            String guest, BackupOrder order, BackupFailure.Kind kind, String reason, Instant at) {
         return new BackupEvent.BackupFailureFiled(
                 guest, order.number(), order.commandId(), new BackupFailure(kind, order.node(), text(reason), at));
     }
@@ -94,8 +121,15 @@ final class BackupReports {
         boolean isOrdered = id != null && (order.thorough() || id.startsWith(order.backup()));
         boolean isDoubtful = proof.verdict() == Proof.Verdict.PROVEN && !(isReportedProven && isOrdered);
         Proof kept = new Proof(
-                isDoubtful ? Proof.Verdict.NOT_PROVEN : proof.verdict(), id, order.target(), order.node(), proof.dataAt(), proof.at(),
-                Math.max(0, proof.bytes()), proof.restoreTook(), proof.answerTook(),
+                isDoubtful ? Proof.Verdict.NOT_PROVEN : proof.verdict(),
+                id,
+                order.target(),
+                order.node(),
+                proof.dataAt(),
+                proof.at(),
+                Math.max(0, proof.bytes()),
+                proof.restoreTook(),
+                proof.answerTook(),
                 isDoubtful ? "the node's report does not fit the order" : text(proof.detail()));
         return new BackupEvent.ProofFiled(guest, order.number(), order.commandId(), kept);
     }

@@ -43,18 +43,21 @@ final class BackupRequests {
 
     private static Answer take(Turn turn, GuestState guest, OperatorCommand command) {
         BackupRequest request = command.request() instanceof OperatorCommand.RequestProof(String _, String id)
-                ? new BackupRequest(BackupOrder.Kind.PROVE, command.id(), id == null ? null : id.toLowerCase(Locale.ROOT))
+                ? new BackupRequest(
+                        BackupOrder.Kind.PROVE, command.id(), id == null ? null : id.toLowerCase(Locale.ROOT))
                 : new BackupRequest(BackupOrder.Kind.MAKE, command.id(), null);
         String refusal = refusalOf(turn.state(), guest, request);
         if (refusal != null) {
             return Answer.no(refusal);
         }
-        turn.decide(Rule.OPERATOR, new BackupEvent.BackupRequested(guest.name(), request, StoredText.of(command.who())));
+        turn.decide(
+                Rule.OPERATOR, new BackupEvent.BackupRequested(guest.name(), request, StoredText.of(command.who())));
         if (request.kind() == BackupOrder.Kind.PROVE) {
             return Answer.yes("a backup of " + guest.name() + " is restored and tested");
         }
         replicateNow(turn, guest, command.id());
-        return Answer.yes(guest.name() + " is replicated now, and then backed up to " + guest.spec().backup().to());
+        return Answer.yes(guest.name() + " is replicated now, and then backed up to "
+                + guest.spec().backup().to());
     }
 
     private static String refusalOf(ClusterState state, GuestState guest, BackupRequest request) {
@@ -65,9 +68,12 @@ final class BackupRequests {
             return BackupOrders.blockerOf(state) + "; ask again when that is over";
         }
         if (guest.backups().request() != null) {
-            return "an earlier request for a backup or a proof of " + guest.name() + " is still open; ask again when it has ended";
+            return "an earlier request for a backup or a proof of " + guest.name()
+                    + " is still open; ask again when it has ended";
         }
-        return request.kind() == BackupOrder.Kind.MAKE ? refusalOfBackup(state, guest) : refusalOfProof(state, guest, request.backup());
+        return request.kind() == BackupOrder.Kind.MAKE
+                ? refusalOfBackup(state, guest)
+                : refusalOfProof(state, guest, request.backup());
     }
 
     private static String refusalOfBackup(ClusterState state, GuestState guest) {
@@ -76,27 +82,36 @@ final class BackupRequests {
             return name + " has never run, so it has no data; start it with 'guest start " + name + "'";
         }
         if (!(guest.phase() instanceof GuestPhase.Running running)) {
-            return name + " is not running, and its replicas lack what it wrote last; ask again when it runs ('guest start " + name + "')";
+            return name
+                    + " is not running, and its replicas lack what it wrote last; ask again when it runs ('guest start "
+                    + name + "')";
         }
         String owner = running.runner().node();
         if (!state.node(owner).isLive()) {
             return name + " ran on " + owner + ", which is not live; ask again when it runs";
         }
         if (guest.replication().isPaused()) {
-            return "the replication of " + name + " is paused, and a backup needs a new replica; run 'replicate resume " + name + "' first";
+            return "the replication of " + name + " is paused, and a backup needs a new replica; run 'replicate resume "
+                    + name + "' first";
         }
         boolean hasTarget = state.settings().nodes().stream()
-                .anyMatch(node -> !node.equals(owner) && guest.spec().replication().isTarget(node) && BackupNodes.isInService(state, node));
-        return hasTarget ? null : "no node that gets replicas of " + name + " is live and in service; bring one back and ask again";
+                .anyMatch(node -> !node.equals(owner)
+                        && guest.spec().replication().isTarget(node)
+                        && BackupNodes.isInService(state, node));
+        return hasTarget
+                ? null
+                : "no node that gets replicas of " + name + " is live and in service; bring one back and ask again";
     }
 
     private static String refusalOfProof(ClusterState state, GuestState guest, String id) {
         if (id == null && guest.backups().recent().isEmpty()) {
-            return "the log knows no backup of " + guest.name() + " at " + guest.spec().backup().to()
-                    + "; make one with 'backup now " + guest.name() + "', or name one with --backup";
+            return "the log knows no backup of " + guest.name() + " at "
+                    + guest.spec().backup().to() + "; make one with 'backup now " + guest.name()
+                    + "', or name one with --backup";
         }
         if (id != null && !BackupReports.isId(id)) {
-            return "'" + StoredText.of(id) + "' is no id of a backup; give 4 to 64 hex digits, as 'backup list' shows them";
+            return "'" + StoredText.of(id)
+                    + "' is no id of a backup; give 4 to 64 hex digits, as 'backup list' shows them";
         }
         String obstacle = BackupNodes.forProof(state, guest).obstacle();
         return obstacle == null ? null : guest.name() + ": " + obstacle + "; 'status' shows the nodes";
@@ -104,14 +119,20 @@ final class BackupRequests {
 
     private static void replicateNow(Turn turn, GuestState guest, String command) {
         Runner runner = ((GuestPhase.Running) guest.phase()).runner();
-        turn.decide(Rule.BACKUP, new GuestEvent.ReplicateNow(guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
+        turn.decide(
+                Rule.BACKUP,
+                new GuestEvent.ReplicateNow(
+                        guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
         turn.observe(state -> BackupObservation.awaited(state, guest.name(), runner, null));
     }
 
     /** Only the snapshot that names the command is known to be taken after it. */
     static void snapshotNews(Turn turn, GuestState guest, ReplicaReport report) {
         BackupWait wait = guest.backups().times().request();
-        if (wait == null || wait.asked() == null || wait.needs() != null || !wait.asked().node().equals(report.node())) {
+        if (wait == null
+                || wait.asked() == null
+                || wait.needs() != null
+                || !wait.asked().node().equals(report.node())) {
             return;
         }
         String command = guest.backups().request().commandId();
@@ -122,7 +143,10 @@ final class BackupRequests {
         } else if (report instanceof ReplicaReport.SnapshotDropped dropped
                 && command.equals(dropped.command())
                 && dropped.epoch() == wait.asked().epoch()) {
-            giveUp(turn, guest.name(), "no snapshot could be taken (" + BackupReports.text(dropped.reason()) + "); ask again");
+            giveUp(
+                    turn,
+                    guest.name(),
+                    "no snapshot could be taken (" + BackupReports.text(dropped.reason()) + "); ask again");
         }
     }
 

@@ -20,7 +20,8 @@ import java.util.List;
 final class BackupRules {
 
     /** Requests first, then whoever has had no order for longest. */
-    private static final Comparator<GuestState> IN_TURN = Comparator.comparing((GuestState guest) -> guest.backups().request() == null)
+    private static final Comparator<GuestState> IN_TURN = Comparator.comparing(
+                    (GuestState guest) -> guest.backups().request() == null)
             .thenComparing(guest -> guest.backups().times().ordered());
 
     private BackupRules() {}
@@ -33,17 +34,21 @@ final class BackupRules {
         for (GuestState guest : backedUp(turn.state())) {
             if (guest.removing()) {
                 BackupOrders.cancel(turn, guest.name(), "the guest is removed");
-            } else if (turn.input().body() instanceof BackupReport report && report.guest().equals(guest.name())) {
+            } else if (turn.input().body() instanceof BackupReport report
+                    && report.guest().equals(guest.name())) {
                 attempt(turn, guest.name(), () -> BackupReports.take(turn, guest, report));
-            } else if (turn.input().body() instanceof ReplicaReport report && report.guest().equals(guest.name())) {
+            } else if (turn.input().body() instanceof ReplicaReport report
+                    && report.guest().equals(guest.name())) {
                 attempt(turn, guest.name(), () -> replicaNews(turn, guest, report));
             }
         }
     }
 
     private static void replicaNews(Turn turn, GuestState guest, ReplicaReport report) {
-        if (report instanceof ReplicaReport.Replicated arrived && arrived.snapshot().equals(guest.replicas().get(arrived.node()))) {
-            Duration age = BackupNodes.ageByOwner(turn.state(), arrived.snapshot()).orElse(Duration.ZERO);
+        if (report instanceof ReplicaReport.Replicated arrived
+                && arrived.snapshot().equals(guest.replicas().get(arrived.node()))) {
+            Duration age =
+                    BackupNodes.ageByOwner(turn.state(), arrived.snapshot()).orElse(Duration.ZERO);
             turn.observe(state -> BackupObservation.replicated(state, guest.name(), arrived.node(), age));
         }
         BackupRequests.snapshotNews(turn, guest, report);
@@ -57,7 +62,8 @@ final class BackupRules {
         if (next.backup() == null) {
             BackupOrders.cancel(turn, known.name(), "the guest is no longer backed up");
         } else if (!next.backup().to().equals(known.spec().backup().to())) {
-            BackupOrders.cancel(turn, known.name(), "its target is " + next.backup().to() + " now");
+            BackupOrders.cancel(
+                    turn, known.name(), "its target is " + next.backup().to() + " now");
         }
     }
 
@@ -82,14 +88,24 @@ final class BackupRules {
 
     /** The message of an exception may differ between runs, and a replay compares the reason. */
     static void attempt(Turn turn, String guest, Runnable steps) {
-        turn.attempt(steps, Rule.BACKUP, e -> new BackupEvent.BackupRulesFailed(guest, e.getClass().getName()));
-        if (turn.state().guests().get(guest).backups().times().rests(turn.state().clock().now())) {
+        turn.attempt(
+                steps,
+                Rule.BACKUP,
+                e -> new BackupEvent.BackupRulesFailed(guest, e.getClass().getName()));
+        if (turn.state()
+                .guests()
+                .get(guest)
+                .backups()
+                .times()
+                .rests(turn.state().clock().now())) {
             BackupRequests.giveUp(turn, guest, BackupRequests.RESTING);
         }
     }
 
     static boolean isBackedUp(GuestState guest) {
-        return guest.backups() != null && guest.backups().times() != null && guest.spec().backup() != null;
+        return guest.backups() != null
+                && guest.backups().times() != null
+                && guest.spec().backup() != null;
     }
 
     private static List<GuestState> backedUp(ClusterState state) {

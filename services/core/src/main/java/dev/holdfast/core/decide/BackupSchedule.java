@@ -21,7 +21,8 @@ record BackupSchedule(BackupPolicy policy, Backups backups, Duration now) {
     private static final Duration LONGEST_PROOF_RETRY = Duration.ofHours(12);
 
     static BackupSchedule of(ClusterState state, GuestState guest) {
-        return new BackupSchedule(guest.spec().backup(), guest.backups(), state.clock().now());
+        return new BackupSchedule(
+                guest.spec().backup(), guest.backups(), state.clock().now());
     }
 
     /** One that failed is tried until it is made, also if a person asked for it. */
@@ -43,7 +44,8 @@ record BackupSchedule(BackupPolicy policy, Backups backups, Duration now) {
         if (policy.prove() == null || backups.recent().isEmpty()) {
             return false;
         }
-        boolean isNewAfterFailure = times().suspect() != null && !times().suspect().equals(backups.recent().getLast().id());
+        boolean isNewAfterFailure = times().suspect() != null
+                && !times().suspect().equals(backups.recent().getLast().id());
         return isNewAfterFailure || isOver(policy.prove(), times().proved());
     }
 
@@ -53,7 +55,8 @@ record BackupSchedule(BackupPolicy policy, Backups backups, Duration now) {
 
     /** Backups that take longer than their interval are always due, and would never be proven. */
     boolean isProofFirst() {
-        return times().ordered().equals(times().made()) && times().heard().minus(times().made()).compareTo(policy.every()) >= 0;
+        return times().ordered().equals(times().made())
+                && times().heard().minus(times().made()).compareTo(policy.every()) >= 0;
     }
 
     boolean takesAnOlderBackup() {

@@ -114,7 +114,9 @@ final class Symptoms {
     }
 
     private static boolean isOfGuest(Finding finding) {
-        return finding.area() == Finding.Area.GUEST || finding.area() == Finding.Area.COPIES || finding.area() == Finding.Area.BACKUP;
+        return finding.area() == Finding.Area.GUEST
+                || finding.area() == Finding.Area.COPIES
+                || finding.area() == Finding.Area.BACKUP;
     }
 
     private void ofNodeOrCluster(Finding finding) {

@@ -14,7 +14,8 @@ public sealed interface BackupEvent extends GuestEvent {
     record BackupRequested(String guest, BackupRequest request, String who) implements BackupEvent {
         @Override
         public String summary() {
-            return who + " asks for " + (request.kind() == BackupOrder.Kind.MAKE ? "a backup of " : "a test restore of ") + guest;
+            return who + " asks for "
+                    + (request.kind() == BackupOrder.Kind.MAKE ? "a backup of " : "a test restore of ") + guest;
         }
     }
 
@@ -59,15 +60,18 @@ public sealed interface BackupEvent extends GuestEvent {
     }
 
     /** A backup was made. The command is null if it was due. */
-    record BackupFiled(String guest, long order, String commandId, Backup backup, TargetFacts target) implements BackupEvent {
+    record BackupFiled(String guest, long order, String commandId, Backup backup, TargetFacts target)
+            implements BackupEvent {
         @Override
         public String summary() {
-            return backup.node() + " made backup " + Backup.shortId(backup.id()) + " of " + guest + " at " + backup.target();
+            return backup.node() + " made backup " + Backup.shortId(backup.id()) + " of " + guest + " at "
+                    + backup.target();
         }
     }
 
     /** A backup was not made. The command is null if it was due. */
-    record BackupFailureFiled(String guest, long order, String commandId, BackupFailure failure) implements BackupEvent {
+    record BackupFailureFiled(String guest, long order, String commandId, BackupFailure failure)
+            implements BackupEvent {
         @Override
         public String summary() {
             return failure.node() + " could not back up " + guest + ": " + failure.reason();

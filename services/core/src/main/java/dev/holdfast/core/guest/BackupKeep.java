@@ -13,7 +13,8 @@ public record BackupKeep(Duration daily, Duration weekly, Duration monthly) {
 
     private static final Duration LONGEST = Duration.ofDays(30 * 366);
 
-    public static final BackupKeep DEFAULT = new BackupKeep(Duration.ofDays(14), Duration.ofDays(56), Duration.ofDays(365));
+    public static final BackupKeep DEFAULT =
+            new BackupKeep(Duration.ofDays(14), Duration.ofDays(56), Duration.ofDays(365));
 
     public BackupKeep {
         new Checks()

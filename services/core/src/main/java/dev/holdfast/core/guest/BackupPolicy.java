@@ -19,7 +19,10 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
     private static final Duration LONGEST = Duration.ofDays(366);
 
     public BackupPolicy {
-        Checks checks = new Checks().name("to", to).between("every", every, SHORTEST, LONGEST).given("keep", keep);
+        Checks checks = new Checks()
+                .name("to", to)
+                .between("every", every, SHORTEST, LONGEST)
+                .given("keep", keep);
         if (prove != null) {
             checks.between("prove", prove, SHORTEST, LONGEST);
         }

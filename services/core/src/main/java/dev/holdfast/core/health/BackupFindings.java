@@ -40,35 +40,49 @@ public final class BackupFindings {
         if (guest.backups() == null || guest.spec().backup() == null || guest.removing()) {
             return List.of();
         }
-        return Stream.of(Problem.values()).filter(problem -> has(problem, guest.backups(), state.clock().now())).toList();
+        return Stream.of(Problem.values())
+                .filter(problem -> has(problem, guest.backups(), state.clock().now()))
+                .toList();
     }
 
     static List<Finding> of(ClusterState state, GuestState guest) {
-        return problems(state, guest).stream().map(problem -> finding(problem, guest)).toList();
+        return problems(state, guest).stream()
+                .map(problem -> finding(problem, guest))
+                .toList();
     }
 
     private static boolean has(Problem problem, Backups backups, Duration now) {
         BackupTimes times = backups.times();
         return switch (problem) {
-            case PROOF_FAILED -> failedProof(backups) != null || backups.newest().filter(backups::hasFailedItsProof).isPresent();
+            case PROOF_FAILED ->
+                failedProof(backups) != null
+                        || backups.newest().filter(backups::hasFailedItsProof).isPresent();
             case LATE -> backups.late();
             case TARGET_UNREACHABLE, TARGET_FULL -> problem == ofFailure(backups.failure());
             case BACKUP_FAILED -> problem == ofFailure(backups.failure()) || times != null && times.rests(now);
-            case DELETION_ALLOWED -> backups.target() != null && !backups.target().refusesDeletion();
-            case LONG_NOT_PROVEN -> times != null && times.unprovenSince() != null && now.minus(times.unprovenSince()).compareTo(LONG) >= 0;
+            case DELETION_ALLOWED ->
+                backups.target() != null && !backups.target().refusesDeletion();
+            case LONG_NOT_PROVEN ->
+                times != null
+                        && times.unprovenSince() != null
+                        && now.minus(times.unprovenSince()).compareTo(LONG) >= 0;
         };
     }
 
     private static Proof failedProof(Backups backups) {
-        return backups.unproven() != null && backups.unproven().verdict() == Proof.Verdict.FAILED ? backups.unproven() : null;
+        return backups.unproven() != null && backups.unproven().verdict() == Proof.Verdict.FAILED
+                ? backups.unproven()
+                : null;
     }
 
     private static Problem ofFailure(BackupFailure failure) {
-        return failure == null ? null : switch (failure.kind()) {
-            case UNREACHABLE -> Problem.TARGET_UNREACHABLE;
-            case FULL -> Problem.TARGET_FULL;
-            case NOT_SET_UP, WRONG_PASSWORD, NO_REPOSITORY, SOURCE, DAMAGED, OTHER -> Problem.BACKUP_FAILED;
-        };
+        return failure == null
+                ? null
+                : switch (failure.kind()) {
+                    case UNREACHABLE -> Problem.TARGET_UNREACHABLE;
+                    case FULL -> Problem.TARGET_FULL;
+                    case NOT_SET_UP, WRONG_PASSWORD, NO_REPOSITORY, SOURCE, DAMAGED, OTHER -> Problem.BACKUP_FAILED;
+                };
     }
 
     private static Finding finding(Problem problem, GuestState guest) {
@@ -76,27 +90,57 @@ public final class BackupFindings {
         Backups backups = guest.backups();
         BackupFailure failure = backups.failure();
         String target = guest.spec().backup().to();
-        String check = "run 'backup target check " + target + "'" + (failure == null ? "" : " on node " + failure.node());
+        String check =
+                "run 'backup target check " + target + "'" + (failure == null ? "" : " on node " + failure.node());
         String again = ", then 'backup now " + name + "'";
         return switch (problem) {
-            case PROOF_FAILED -> warning(name, "has a backup that failed its test restore" + detail(failedProof(backups)),
-                    "'backup proofs " + name + "' shows the receipts; fix the cause" + again + " and 'backup prove " + name + "'");
-            case LATE -> warning(name,
-                    "has had no backup for more than " + DurationText.of(guest.spec().backup().every().multipliedBy(2)) + waiting(backups),
-                    (backups.waiting() == null ? check : "'replicas " + name + "' shows its replicas; fix the cause") + again);
+            case PROOF_FAILED ->
+                warning(
+                        name,
+                        "has a backup that failed its test restore" + detail(failedProof(backups)),
+                        "'backup proofs " + name + "' shows the receipts; fix the cause" + again + " and 'backup prove "
+                                + name + "'");
+            case LATE ->
+                warning(
+                        name,
+                        "has had no backup for more than "
+                                + DurationText.of(guest.spec().backup().every().multipliedBy(2)) + waiting(backups),
+                        (backups.waiting() == null
+                                        ? check
+                                        : "'replicas " + name + "' shows its replicas; fix the cause")
+                                + again);
             case TARGET_UNREACHABLE ->
-                warning(name, "is not backed up: target " + target + " does not answer: " + failure.reason(), check + again);
-            case TARGET_FULL -> warning(name, "is not backed up: target " + target + " is full",
-                    "run 'backup thin' at the target or give it more room" + again);
-            case BACKUP_FAILED -> failure == null
-                    ? warning(name, "is not backed up after an internal error", "it is tried again within an hour; 'events --guest "
-                            + name + "' names the error")
-                    : warning(name, "was not backed up by " + failure.node() + ": " + failure.reason(), check + again);
-            case DELETION_ALLOWED -> warning(name, "has backups that any node can delete: target " + target + " does not refuse it",
-                    "start the target's server with --append-only" + again);
-            case LONG_NOT_PROVEN -> warning(name,
-                    "has had a test restore due for more than " + DurationText.of(LONG) + detail(backups.unproven()) + waiting(backups),
-                    "fix the cause, then run 'backup prove " + name + "'; 'guest set " + name + " backup.prove=none' turns proofs off");
+                warning(
+                        name,
+                        "is not backed up: target " + target + " does not answer: " + failure.reason(),
+                        check + again);
+            case TARGET_FULL ->
+                warning(
+                        name,
+                        "is not backed up: target " + target + " is full",
+                        "run 'backup thin' at the target or give it more room" + again);
+            case BACKUP_FAILED ->
+                failure == null
+                        ? warning(
+                                name,
+                                "is not backed up after an internal error",
+                                "it is tried again within an hour; 'events --guest " + name + "' names the error")
+                        : warning(
+                                name,
+                                "was not backed up by " + failure.node() + ": " + failure.reason(),
+                                check + again);
+            case DELETION_ALLOWED ->
+                warning(
+                        name,
+                        "has backups that any node can delete: target " + target + " does not refuse it",
+                        "start the target's server with --append-only" + again);
+            case LONG_NOT_PROVEN ->
+                warning(
+                        name,
+                        "has had a test restore due for more than " + DurationText.of(LONG) + detail(backups.unproven())
+                                + waiting(backups),
+                        "fix the cause, then run 'backup prove " + name + "'; 'guest set " + name
+                                + " backup.prove=none' turns proofs off");
         };
     }
 

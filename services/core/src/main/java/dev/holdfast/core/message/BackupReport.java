@@ -47,7 +47,8 @@ public sealed interface BackupReport extends Message {
     }
 
     /** A restored copy answered its probe. */
-    record BackupProven(String guest, String node, Incarnation incarnation, long order, Proof proof) implements BackupReport {
+    record BackupProven(String guest, String node, Incarnation incarnation, long order, Proof proof)
+            implements BackupReport {
         @Override
         public String summary() {
             return node + " proved a backup of " + guest;
@@ -55,7 +56,8 @@ public sealed interface BackupReport extends Message {
     }
 
     /** A proof failed, or could not be tried to its end. */
-    record ProofFailed(String guest, String node, Incarnation incarnation, long order, Proof proof) implements BackupReport {
+    record ProofFailed(String guest, String node, Incarnation incarnation, long order, Proof proof)
+            implements BackupReport {
         @Override
         public String summary() {
             return node + " did not prove a backup of " + guest + ": " + proof.detail();

@@ -26,14 +26,16 @@ final class BackupFold {
         if (known == null || before == null || !before.to().equals(next.to())) {
             return BackupsEdit.changed(Backups.NONE, now, _ -> {});
         }
-        return next.equals(before) ? known : BackupsEdit.changed(known, now, edit -> {
-            edit.waiting = null;
-            edit.late &= known.times() != null && known.times().isLate(next, now);
-            if (next.prove() == null || !next.prove().equals(before.prove())) {
-                edit.unprovenSince = null;
-                edit.proofRetry = null;
-            }
-        });
+        return next.equals(before)
+                ? known
+                : BackupsEdit.changed(known, now, edit -> {
+                    edit.waiting = null;
+                    edit.late &= known.times() != null && known.times().isLate(next, now);
+                    if (next.prove() == null || !next.prove().equals(before.prove())) {
+                        edit.unprovenSince = null;
+                        edit.proofRetry = null;
+                    }
+                });
     }
 
     /** Before its first start a guest has no data whose backup could be late. */
@@ -117,7 +119,10 @@ final class BackupFold {
 
     /** The proof of a backup that a person named says nothing of the present ones, so it does not move the schedule. */
     private static boolean isRegularProof(BackupsEdit edit) {
-        return edit.order == null || edit.order.commandId() == null || edit.request == null || edit.request.backup() == null;
+        return edit.order == null
+                || edit.order.commandId() == null
+                || edit.request == null
+                || edit.request.backup() == null;
     }
 
     private static void made(BackupsEdit edit, BackupEvent.BackupFiled filed) {

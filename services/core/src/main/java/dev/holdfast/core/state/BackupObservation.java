@@ -22,7 +22,11 @@ public final class BackupObservation {
 
     /** That node got a replica whose data is so old. */
     public static ClusterState replicated(ClusterState state, String guest, String node, Duration age) {
-        return changed(state, guest, edit -> edit.replicas = Sorted.with(edit.replicas, node, state.clock().now().minus(age)));
+        return changed(
+                state,
+                guest,
+                edit -> edit.replicas =
+                        Sorted.with(edit.replicas, node, state.clock().now().minus(age)));
     }
 
     /** @param needs the snapshot that this run took for the open request; null while it has taken none */

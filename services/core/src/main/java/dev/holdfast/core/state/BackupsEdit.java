@@ -86,8 +86,21 @@ final class BackupsEdit {
 
     private Backups done() {
         BackupTimes times = new BackupTimes(
-                since, replicas, ordered, heard, made, thorough, makeRetry, proved, verdicts, proofRetry, unprovenSince, bad, suspect,
-                awaited, restUntil);
+                since,
+                replicas,
+                ordered,
+                heard,
+                made,
+                thorough,
+                makeRetry,
+                proved,
+                verdicts,
+                proofRetry,
+                unprovenSince,
+                bad,
+                suspect,
+                awaited,
+                restUntil);
         return new Backups(order, progress, request, waiting, late, recent, failure, proven, unproven, target, times);
     }
 }

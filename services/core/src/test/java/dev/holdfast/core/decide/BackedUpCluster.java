@@ -59,10 +59,13 @@ final class BackedUpCluster {
     void passes(Duration time) {
         cluster.alertClockJumps(time);
         for (GuestState guest : cluster.state().guests().values()) {
-            if (guest.phase() instanceof GuestPhase.Running running && cluster.machine(running.runner().node()).up) {
-                cluster.replicated(guest.name(), cluster.machines.keySet().stream()
-                        .filter(node -> cluster.machine(node).up && !guest.mayRunOn(node))
-                        .toArray(String[]::new));
+            if (guest.phase() instanceof GuestPhase.Running running
+                    && cluster.machine(running.runner().node()).up) {
+                cluster.replicated(
+                        guest.name(),
+                        cluster.machines.keySet().stream()
+                                .filter(node -> cluster.machine(node).up && !guest.mayRunOn(node))
+                                .toArray(String[]::new));
             }
         }
         ticks();
@@ -95,7 +98,19 @@ final class BackedUpCluster {
 
     static Backup backup(BackupOrder order, String id, Snapshot replica, String remarks) {
         return new Backup(
-                id, order.target(), order.node(), replica, Instant.EPOCH, Instant.EPOCH, 1, 2, 3, false, Duration.ZERO, "restic", remarks);
+                id,
+                order.target(),
+                order.node(),
+                replica,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                1,
+                2,
+                3,
+                false,
+                Duration.ZERO,
+                "restic",
+                remarks);
     }
 
     static String idOf(BackupOrder order) {
@@ -104,16 +119,26 @@ final class BackedUpCluster {
 
     static BackupReport.BackupMade madeReport(String guest, BackupOrder order, TargetFacts facts) {
         return new BackupReport.BackupMade(
-                guest, order.node(), order.incarnation(), order.number(), backup(order, idOf(order), order.replica(), ""), facts);
+                guest,
+                order.node(),
+                order.incarnation(),
+                order.number(),
+                backup(order, idOf(order), order.replica(), ""),
+                facts);
     }
 
     static BackupReport failedReport(String guest, BackupOrder order, BackupFailure.Kind kind, String reason) {
         return new BackupReport.BackupFailed(
-                guest, order.node(), order.incarnation(), order.number(), new BackupFailure(kind, order.node(), reason, Instant.EPOCH));
+                guest,
+                order.node(),
+                order.incarnation(),
+                order.number(),
+                new BackupFailure(kind, order.node(), reason, Instant.EPOCH));
     }
 
     static BackupReport proofReport(String guest, BackupOrder order, Verdict verdict, String id) {
-        Proof proof = new Proof(verdict, id, order.target(), order.node(), null, Instant.EPOCH, 2, null, null, "the probe's word");
+        Proof proof = new Proof(
+                verdict, id, order.target(), order.node(), null, Instant.EPOCH, 2, null, null, "the probe's word");
         return verdict == Verdict.PROVEN
                 ? new BackupReport.BackupProven(guest, order.node(), order.incarnation(), order.number(), proof)
                 : new BackupReport.ProofFailed(guest, order.node(), order.incarnation(), order.number(), proof);

@@ -34,11 +34,18 @@ class BackupAlertsTest {
         world.passes(Duration.ofMinutes(1));
         world.proved(Verdict.FAILED);
 
-        assertThat(opened()).containsExactly(
-                "Warning: target vault lets nodes delete the backups of guest db", "A backup of guest db failed its test restore");
-        assertThat(world.cluster.events(AttentionEvent.AlertOrdered.class).getFirst().message().subject())
+        assertThat(opened())
+                .containsExactly(
+                        "Warning: target vault lets nodes delete the backups of guest db",
+                        "A backup of guest db failed its test restore");
+        assertThat(world.cluster
+                        .events(AttentionEvent.AlertOrdered.class)
+                        .getFirst()
+                        .message()
+                        .subject())
                 .isEqualTo("Trouble with the backups of guest db");
-        assertThat(ClusterHealth.of(HealthFacts.of(world.cluster.state(), Duration.ZERO)).findings(Finding.Area.BACKUP, "db"))
+        assertThat(ClusterHealth.of(HealthFacts.of(world.cluster.state(), Duration.ZERO))
+                        .findings(Finding.Area.BACKUP, "db"))
                 .hasSize(2)
                 .allMatch(finding -> !finding.fails() && !finding.advice().isEmpty());
     }
@@ -63,6 +70,8 @@ class BackupAlertsTest {
     }
 
     private List<String> opened() {
-        return world.cluster.events(AttentionEvent.TroubleOpened.class).stream().map(AttentionEvent.TroubleOpened::says).toList();
+        return world.cluster.events(AttentionEvent.TroubleOpened.class).stream()
+                .map(AttentionEvent.TroubleOpened::says)
+                .toList();
     }
 }

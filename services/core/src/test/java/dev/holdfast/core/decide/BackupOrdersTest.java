@@ -44,7 +44,8 @@ class BackupOrdersTest {
         cluster.declare(Guests.db().backedUp(DAILY));
         cluster.orders.carryOutAll();
         cluster.beatsFor(Duration.ofSeconds(5));
-        assertThat(cluster.events(BackupEvent.class)).containsExactly(new BackupWaiting("db", "no other node holds a replica of it"));
+        assertThat(cluster.events(BackupEvent.class))
+                .containsExactly(new BackupWaiting("db", "no other node holds a replica of it"));
 
         cluster.replicated("db", "c");
         cluster.beatsFor(Duration.ofSeconds(2));
@@ -127,7 +128,9 @@ class BackupOrdersTest {
         world.ticks();
 
         assertThat(world.cluster.events(BackupEvent.class))
-                .containsExactly(new BackupWaiting("db", "its replication is paused, so its replicas are old"), new BackupLate("db"));
+                .containsExactly(
+                        new BackupWaiting("db", "its replication is paused, so its replicas are old"),
+                        new BackupLate("db"));
         assertThat(world.problems()).containsExactly(Problem.LATE);
         world.passes(Duration.ZERO);
         world.made();
@@ -171,7 +174,9 @@ class BackupOrdersTest {
             world.passes(Duration.ofMinutes(5));
         }
 
-        List<String> nodes = world.cluster.events(MakeBackup.class).stream().map(make -> make.order().node()).toList();
+        List<String> nodes = world.cluster.events(MakeBackup.class).stream()
+                .map(make -> make.order().node())
+                .toList();
         assertThat(nodes).startsWith("b", "c", "b", "c").hasSizeBetween(16, 18);
         assertThat(world.problems()).containsExactly(Problem.TARGET_UNREACHABLE);
     }
@@ -182,7 +187,8 @@ class BackupOrdersTest {
         world.cluster.logLoses(3);
         world.passes(DAY);
 
-        assertThat(world.cluster.events(BackupEvent.class)).containsExactly(new BackupWaiting("db", "the cluster is frozen"));
+        assertThat(world.cluster.events(BackupEvent.class))
+                .containsExactly(new BackupWaiting("db", "the cluster is frozen"));
     }
 
     @Test
@@ -206,7 +212,8 @@ class BackupOrdersTest {
     @Test
     void aChangedPolicyRestartsNothingAndAnotherTargetBeginsAnew() {
         BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
-        world.cluster.declare(Guests.db().backedUp(new BackupPolicy("vault", Duration.ofHours(1), BackupKeep.DEFAULT, null)));
+        world.cluster.declare(
+                Guests.db().backedUp(new BackupPolicy("vault", Duration.ofHours(1), BackupKeep.DEFAULT, null)));
         world.passes(Duration.ofHours(1));
         assertThat(world.order().backup()).isNotNull();
 
@@ -238,8 +245,10 @@ class BackupOrdersTest {
         world.cluster.mark();
 
         world.cluster.report(new BackupReport.BackupMade("db", "c", order.incarnation(), order.number(), backup, SAFE));
-        world.cluster.report(new BackupReport.BackupMade("db", "b", new Incarnation(9, 9), order.number(), backup, SAFE));
-        world.cluster.report(new BackupReport.BackupMade("db", "b", order.incarnation(), order.number() + 1, backup, SAFE));
+        world.cluster.report(
+                new BackupReport.BackupMade("db", "b", new Incarnation(9, 9), order.number(), backup, SAFE));
+        world.cluster.report(
+                new BackupReport.BackupMade("db", "b", order.incarnation(), order.number() + 1, backup, SAFE));
         world.cluster.report(BackedUpCluster.proofReport("db", order, Verdict.PROVEN, backup.id()));
         world.cluster.report(BackedUpCluster.madeReport("nobody", order, SAFE));
 
@@ -262,7 +271,12 @@ class BackupOrdersTest {
     private static void report(BackedUpCluster world, String id, Snapshot replica) {
         BackupOrder order = world.order();
         world.cluster.report(new BackupReport.BackupMade(
-                "db", order.node(), order.incarnation(), order.number(), BackedUpCluster.backup(order, id, replica, ""), SAFE));
+                "db",
+                order.node(),
+                order.incarnation(),
+                order.number(),
+                BackedUpCluster.backup(order, id, replica, ""),
+                SAFE));
     }
 
     @Test
@@ -271,19 +285,23 @@ class BackupOrdersTest {
         String reason = "rest:http://node:hunter2@vault/\n" + "x ".repeat(100_000);
         world.cluster.report(BackedUpCluster.failedReport("db", world.order(), BackupFailure.Kind.OTHER, reason));
 
-        assertThat(world.backups().failure().reason()).doesNotContain("hunter2", "\n").hasSizeLessThan(2_010);
+        assertThat(world.backups().failure().reason())
+                .doesNotContain("hunter2", "\n")
+                .hasSizeLessThan(2_010);
     }
 
     @Test
     void anErrorInTheRulesRestsThatGuestsBackupsAndNothingElse() {
         BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
         world.cluster.ask(new RequestBackup("db"));
-        Snapshot overflowing = new Snapshot("s", 9, 9, Duration.ofSeconds(Long.MIN_VALUE), "a", world.cluster.machine("a").incarnation);
+        Snapshot overflowing = new Snapshot(
+                "s", 9, 9, Duration.ofSeconds(Long.MIN_VALUE), "a", world.cluster.machine("a").incarnation);
         world.cluster.mark();
         world.arrives(overflowing, "b");
         world.cluster.beatsFor(Duration.ofSeconds(5));
 
-        assertThat(world.cluster.events()).hasExactlyElementsOfTypes(BackupRulesFailed.class, BackupRequestGivenUp.class);
+        assertThat(world.cluster.events())
+                .hasExactlyElementsOfTypes(BackupRulesFailed.class, BackupRequestGivenUp.class);
         assertThat(world.problems()).containsExactly(Problem.BACKUP_FAILED);
         world.cluster.ask(new OperatorCommand.RequestStop("db"));
         assertThat(world.cluster.events(GuestEvent.StopGuest.class)).hasSize(1);
@@ -304,8 +322,13 @@ class BackupOrdersTest {
         }
 
         assertThat(world.cluster.events(BackupFiled.class)).hasSize(365);
-        assertThat(world.cluster.events(MakeBackup.class)).filteredOn(make -> make.order().thorough()).hasSize(53);
-        assertThat(world.cluster.events(ProveBackup.class)).hasSize(53).filteredOn(prove -> prove.order().thorough()).hasSize(17);
+        assertThat(world.cluster.events(MakeBackup.class))
+                .filteredOn(make -> make.order().thorough())
+                .hasSize(53);
+        assertThat(world.cluster.events(ProveBackup.class))
+                .hasSize(53)
+                .filteredOn(prove -> prove.order().thorough())
+                .hasSize(17);
         assertThat(world.cluster.events(BackupEvent.class)).hasSize(2 * (365 + 53) + 1);
         assertThat(world.backups().recent()).hasSize(Backups.RECENT_KEPT);
     }

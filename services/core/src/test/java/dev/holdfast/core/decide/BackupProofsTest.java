@@ -26,7 +26,8 @@ class BackupProofsTest {
         BackedUpCluster world = new BackedUpCluster(DAILY);
         String id = world.made();
 
-        assertThat(world.order()).extracting(BackupOrder::kind, BackupOrder::node, BackupOrder::backup)
+        assertThat(world.order())
+                .extracting(BackupOrder::kind, BackupOrder::node, BackupOrder::backup)
                 .containsExactly(BackupOrder.Kind.PROVE, "c", id);
     }
 
@@ -44,7 +45,9 @@ class BackupProofsTest {
         world.passes(DAY);
         assertThat(world.order().thorough()).isTrue();
         String next = world.made();
-        assertThat(world.order()).extracting(BackupOrder::backup, BackupOrder::thorough).containsExactly(next, false);
+        assertThat(world.order())
+                .extracting(BackupOrder::backup, BackupOrder::thorough)
+                .containsExactly(next, false);
         world.proved(Verdict.NOT_PROVEN);
         assertThat(world.problems()).containsExactly(Problem.PROOF_FAILED);
         world.passes(Duration.ofMinutes(1));
@@ -85,8 +88,10 @@ class BackupProofsTest {
             }
             world.passes(Duration.ofHours(1));
         }
-        assertThat(world.cluster.events(ProveBackup.class)).extracting(prove -> prove.order().node())
-                .startsWith("c", "b", "a", "c").hasSize(9);
+        assertThat(world.cluster.events(ProveBackup.class))
+                .extracting(prove -> prove.order().node())
+                .startsWith("c", "b", "a", "c")
+                .hasSize(9);
         assertThat(world.problems()).isEmpty();
 
         world.passes(Duration.ofHours(1));
@@ -115,7 +120,8 @@ class BackupProofsTest {
         world.cluster.declare(Guests.namedOn("web", "a").backedUp(DAILY));
         world.cluster.orders.carryOutAll();
         world.worksFor(Duration.ofMinutes(20));
-        assertThat(world.cluster.guest("web").backups().waiting()).isEqualTo("each node that could do it works for another guest");
+        assertThat(world.cluster.guest("web").backups().waiting())
+                .isEqualTo("each node that could do it works for another guest");
 
         world.worksFor(Duration.ofMinutes(10));
         assertThat(world.cluster.guest("web").backups().order().node()).isEqualTo("c");
@@ -124,7 +130,8 @@ class BackupProofsTest {
 
     @Test
     void backupsThatTakeLongerThanTheirIntervalAreProvenToo() {
-        BackedUpCluster world = new BackedUpCluster(new BackupPolicy("vault", Duration.ofMinutes(1), BackupKeep.DEFAULT, DAY));
+        BackedUpCluster world =
+                new BackedUpCluster(new BackupPolicy("vault", Duration.ofMinutes(1), BackupKeep.DEFAULT, DAY));
         world.worksFor(Duration.ofMinutes(3));
         world.made();
 

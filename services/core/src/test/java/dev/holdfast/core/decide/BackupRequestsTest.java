@@ -37,7 +37,9 @@ class BackupRequestsTest {
         assertThat(world.order()).isNull();
 
         world.arrives(snapshot, "c");
-        assertThat(world.order()).extracting(BackupOrder::node, BackupOrder::replica).containsExactly("c", snapshot);
+        assertThat(world.order())
+                .extracting(BackupOrder::node, BackupOrder::replica)
+                .containsExactly("c", snapshot);
         world.made();
         assertThat(cluster.last(BackupFiled.class).commandId()).isEqualTo(command);
         assertThat(world.backups().request()).isNull();
@@ -115,7 +117,8 @@ class BackupRequestsTest {
     void aRequestIsGivenUpWhenItsSnapshotIsDroppedOrItsGuestStops() {
         String command = cluster.ask(new RequestBackup("db"));
         Runner run = cluster.db().runners().getFirst();
-        cluster.report(new ReplicaReport.SnapshotDropped("db", "a", run.incarnation(), run.epoch(), 9, "too slow", null, command));
+        cluster.report(new ReplicaReport.SnapshotDropped(
+                "db", "a", run.incarnation(), run.epoch(), 9, "too slow", null, command));
         assertThat(cluster.last(BackupRequestGivenUp.class).reason()).contains("too slow");
 
         cluster.ask(new RequestBackup("db"));
@@ -134,7 +137,8 @@ class BackupRequestsTest {
         cluster.mark();
         cluster.ask(new OperatorCommand.RemoveGuest("db", false));
 
-        assertThat(cluster.events()).extracting(event -> event.getClass().getSimpleName())
+        assertThat(cluster.events())
+                .extracting(event -> event.getClass().getSimpleName())
                 .containsSubsequence("BackupOrderWithdrawn", "BackupRequestGivenUp", "GuestRemoved");
     }
 
@@ -168,9 +172,12 @@ class BackupRequestsTest {
 
     @Test
     void aVolumeThatARestoreReplacedIsListedAndTheLiveOneStays() {
-        cluster.report(new ReplicaReport.SetAsideDone("db", "a", cluster.machine("a").incarnation, 0, "before-restore-2", 42, null));
+        cluster.report(new ReplicaReport.SetAsideDone(
+                "db", "a", cluster.machine("a").incarnation, 0, "before-restore-2", 42, null));
 
-        assertThat(cluster.db().replication().branches()).extracting(Replication.Branch::aside).containsExactly("before-restore-2");
+        assertThat(cluster.db().replication().branches())
+                .extracting(Replication.Branch::aside)
+                .containsExactly("before-restore-2");
         assertThat(cluster.db().liveCopies()).containsExactly("a");
     }
 }

@@ -55,7 +55,9 @@ class RandomBackupsTest {
             act(GUESTS.get(random.nextInt(3)), NODES.get(random.nextInt(3)));
             cluster.orders.carryOutAll();
             world.passes(Duration.ofSeconds(random.nextInt(10) == 0 ? random.nextInt(7_200) : random.nextInt(30)));
-            assertThat(cluster.state().guests().values().stream().map(guest -> guest.backupsOrNone().order()).filter(Objects::nonNull))
+            assertThat(cluster.state().guests().values().stream()
+                            .map(guest -> guest.backupsOrNone().order())
+                            .filter(Objects::nonNull))
                     .extracting(BackupOrder::node)
                     .doesNotHaveDuplicates();
         }
@@ -78,7 +80,9 @@ class RandomBackupsTest {
 
     private void declare(String guest) {
         BackupPolicy policy = new BackupPolicy(
-                random.nextInt(4) == 0 ? "attic" : "vault", Duration.ofMinutes(1 + random.nextInt(60)), BackupKeep.DEFAULT,
+                random.nextInt(4) == 0 ? "attic" : "vault",
+                Duration.ofMinutes(1 + random.nextInt(60)),
+                BackupKeep.DEFAULT,
                 random.nextInt(4) == 0 ? null : Duration.ofMinutes(1 + random.nextInt(120)));
         cluster.declare(Guests.named(guest).backedUp(random.nextInt(8) == 0 ? null : policy));
     }
@@ -104,17 +108,21 @@ class RandomBackupsTest {
     }
 
     private void answer(String guest, boolean well) {
-        BackupOrder order = cluster.guest(guest) == null ? null : cluster.guest(guest).backupsOrNone().order();
+        BackupOrder order = cluster.guest(guest) == null
+                ? null
+                : cluster.guest(guest).backupsOrNone().order();
         if (order == null) {
             return;
         }
         if (order.kind() == BackupOrder.Kind.PROVE) {
             Verdict otherwise = random.nextBoolean() ? Verdict.FAILED : Verdict.NOT_PROVEN;
-            cluster.report(BackedUpCluster.proofReport(guest, order, well ? Verdict.PROVEN : otherwise, order.backup()));
+            cluster.report(
+                    BackedUpCluster.proofReport(guest, order, well ? Verdict.PROVEN : otherwise, order.backup()));
         } else {
-            cluster.report(well
-                    ? BackedUpCluster.madeReport(guest, order, SAFE)
-                    : BackedUpCluster.failedReport(guest, order, BackupFailure.Kind.OTHER, "at random"));
+            cluster.report(
+                    well
+                            ? BackedUpCluster.madeReport(guest, order, SAFE)
+                            : BackedUpCluster.failedReport(guest, order, BackupFailure.Kind.OTHER, "at random"));
         }
     }
 

@@ -24,7 +24,8 @@ public final class SchemaGate {
     private final Map<String, ValueCodec> guarded;
 
     public SchemaGate(Codecs codecs) {
-        this.guarded = Stream.of(TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.REPLICA_REPORTS)
+        this.guarded = Stream.of(
+                        TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.REPLICA_REPORTS)
                 .collect(Collectors.toMap(Topic::name, codecs::of));
     }
 
@@ -49,7 +50,8 @@ public final class SchemaGate {
     private static boolean needsItsSchema(Record body) {
         return switch (body) {
             case OperatorCommand command ->
-                command.request() instanceof OperatorCommand.AttentionRequest || command.request() instanceof OperatorCommand.BackupCommand;
+                command.request() instanceof OperatorCommand.AttentionRequest
+                        || command.request() instanceof OperatorCommand.BackupCommand;
             case GuestSpecChange change -> change.spec().backup() != null;
             default -> body instanceof BackupReport;
         };

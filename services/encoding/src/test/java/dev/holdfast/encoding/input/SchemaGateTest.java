@@ -57,8 +57,8 @@ class SchemaGateTest {
 
     @Test
     void nothingAboutBackupsPassesBeforeItsSchemaIsInForceAlsoInALaterReplay() {
-        BackupReport.BackupUnderWay report =
-                new BackupReport.BackupUnderWay("db", "b", new Incarnation(1, 1), 7, new BackupProgress("reading", 0, 0));
+        BackupReport.BackupUnderWay report = new BackupReport.BackupUnderWay(
+                "db", "b", new Incarnation(1, 1), 7, new BackupProgress("reading", 0, 0));
         List<Consumed> early = List.of(
                 record(new OperatorCommand.RequestBackup("db")),
                 record(new OperatorCommand.RequestProof("db", null)),
@@ -66,7 +66,11 @@ class SchemaGateTest {
                 spec(new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, null)));
 
         assertThat(early).allSatisfy(record -> {
-            assertThat(new InputReader(NEWEST).read(new SchemaGate(OLDER).pass(record)).input().body()).isInstanceOf(Unreadable.class);
+            assertThat(new InputReader(NEWEST)
+                            .read(new SchemaGate(OLDER).pass(record))
+                            .input()
+                            .body())
+                    .isInstanceOf(Unreadable.class);
             assertThat(new SchemaGate(NEWEST).pass(record)).isSameAs(record);
         });
         Consumed plain = spec(null);
@@ -75,10 +79,23 @@ class SchemaGateTest {
 
     private static Consumed spec(BackupPolicy backup) {
         GuestSpec spec = new GuestSpec(
-                "db", List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
+                "db",
+                List.of("run"),
+                Map.of(),
+                VolumeKind.DIRECTORY,
+                null,
+                9000,
+                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT,
+                ReplicationPolicy.DEFAULT,
+                null,
+                RequestedState.STARTED,
+                NodeRules.ANY,
                 GuestSpec.DEFAULT_STOP_GRACE);
-        return record(TopicCatalogue.GUEST_SPECS, "db", new GuestSpecChange("id", "who", "why", Instant.EPOCH, spec.backedUp(backup)));
+        return record(
+                TopicCatalogue.GUEST_SPECS,
+                "db",
+                new GuestSpecChange("id", "who", "why", Instant.EPOCH, spec.backedUp(backup)));
     }
 
     private static Consumed record(OperatorCommand.Request request) {
@@ -88,6 +105,7 @@ class SchemaGateTest {
 
     private static Consumed record(Topic topic, String key, Record body) {
         byte[] value = NEWEST.of(topic).encode(body);
-        return new Consumed(new Position(topic.name(), 3), Instant.EPOCH, key.getBytes(StandardCharsets.UTF_8), value, Map.of());
+        return new Consumed(
+                new Position(topic.name(), 3), Instant.EPOCH, key.getBytes(StandardCharsets.UTF_8), value, Map.of());
     }
 }

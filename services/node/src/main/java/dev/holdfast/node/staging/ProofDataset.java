@@ -36,12 +36,18 @@ public final class ProofDataset {
         long quota = available - (available + bytes(pool, "used")) / 100 * (100 - MOST_PERCENT);
         Files.createDirectories(mount);
         zfs.run(List.of(
-                "zfs", "create",
-                "-o", "canmount=noauto",
-                "-o", "readonly=off",
-                "-o", "com.sun:auto-snapshot=false",
-                "-o", "quota=" + Math.max(quota, LEAST_QUOTA),
-                "-o", "mountpoint=" + mount,
+                "zfs",
+                "create",
+                "-o",
+                "canmount=noauto",
+                "-o",
+                "readonly=off",
+                "-o",
+                "com.sun:auto-snapshot=false",
+                "-o",
+                "quota=" + Math.max(quota, LEAST_QUOTA),
+                "-o",
+                "mountpoint=" + mount,
                 dataset));
         if (!property(dataset, "mounted").orElse("").equals("yes")) {
             zfs.run(List.of("zfs", "mount", dataset));
@@ -56,12 +62,14 @@ public final class ProofDataset {
     }
 
     private long bytes(String of, String name) throws IOException {
-        return Long.parseLong(property(of, name).orElseThrow(() -> new IOException("the pool " + of + " is not there")));
+        return Long.parseLong(
+                property(of, name).orElseThrow(() -> new IOException("the pool " + of + " is not there")));
     }
 
     private Optional<String> property(String of, String name) throws IOException {
         try {
-            return zfs.run(List.of("zfs", "get", "-H", "-p", "-o", "value", name, of)).stream().findFirst();
+            return zfs.run(List.of("zfs", "get", "-H", "-p", "-o", "value", name, of)).stream()
+                    .findFirst();
         } catch (ZfsFailed failed) {
             if (failed.stderr().contains("does not exist")) {
                 return Optional.empty();

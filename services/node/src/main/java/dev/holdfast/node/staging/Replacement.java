@@ -55,7 +55,8 @@ public final class Replacement {
         if (epoch == null) {
             return;
         }
-        boolean isVoid = driver.origin(guest).filter(origin -> origin.epoch() > epoch).isPresent();
+        boolean isVoid =
+                driver.origin(guest).filter(origin -> origin.epoch() > epoch).isPresent();
         if (!isVoid && staged.stage() == StagedVolume.Stage.WHOLE) {
             write(done, epoch);
             exchange(driver);

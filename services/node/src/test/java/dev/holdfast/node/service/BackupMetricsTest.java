@@ -41,7 +41,8 @@ class BackupMetricsTest {
             node.guests = List.of(backedUp());
             node.text();
 
-            node.guests = List.of(TestGuests.guest(TestGuests.spec("db", ""), new GuestPhase.Idle(), backedUp().backups()));
+            node.guests = List.of(TestGuests.guest(
+                    TestGuests.spec("db", ""), new GuestPhase.Idle(), backedUp().backups()));
 
             assertThat(node.text()).doesNotContain("holdfast_backup_");
         }
@@ -54,12 +55,24 @@ class BackupMetricsTest {
     /** Its last proof could not be tried, which is no failure. */
     static GuestState backedUp() {
         Instant now = Measures.NOW;
-        Backup backup = new Backup("ab", "vault", "b", null, now.minusSeconds(600), now, 1, 9, 7, false, Duration.ZERO, "restic", "");
-        Proof passed = new Proof(Proof.Verdict.PROVEN, "ab", "vault", "b", now, now.minusSeconds(90), 9, null, null, "");
+        Backup backup = new Backup(
+                "ab", "vault", "b", null, now.minusSeconds(600), now, 1, 9, 7, false, Duration.ZERO, "restic", "");
+        Proof passed =
+                new Proof(Proof.Verdict.PROVEN, "ab", "vault", "b", now, now.minusSeconds(90), 9, null, null, "");
         Proof untried = new Proof(Proof.Verdict.NOT_PROVEN, "ab", "vault", "b", now, now, 9, null, null, "");
         return TestGuests.guest(
                 TestGuests.spec("db", "backup: {to: vault, prove: 1h}"),
                 new GuestPhase.Idle(),
-                new Backups(null, null, null, null, true, List.of(backup), null, passed, untried, new TargetFacts(true, 1000L, now)));
+                new Backups(
+                        null,
+                        null,
+                        null,
+                        null,
+                        true,
+                        List.of(backup),
+                        null,
+                        passed,
+                        untried,
+                        new TargetFacts(true, 1000L, now)));
     }
 }

@@ -117,13 +117,22 @@ class ReplacementTest {
             Assumptions.abort("no ZFS here: " + missing.getMessage() + "; infra/ci/prepare installs and starts it");
         }
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "pools are made by root only");
-        try (RandomAccessFile sparse = new RandomAccessFile(folder.resolve("pool").toFile(), "rw")) {
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(folder.resolve("pool").toFile(), "rw")) {
             sparse.setLength(128L << 20);
         }
         String pool = "hfrestore" + ProcessHandle.current().pid();
-        zfs.run(List.of("zpool", "create", "-O", "mountpoint=none", pool, folder.resolve("pool").toString()));
+        zfs.run(List.of(
+                "zpool",
+                "create",
+                "-O",
+                "mountpoint=none",
+                pool,
+                folder.resolve("pool").toString()));
         try {
-            given(ZfsDriver.open(new ZfsDriver.Config(pool + "/a", folder.resolve("a"), "a")), Optional.of(pool + "/a"));
+            given(
+                    ZfsDriver.open(new ZfsDriver.Config(pool + "/a", folder.resolve("a"), "a")),
+                    Optional.of(pool + "/a"));
             isExchangedAndReplicated(ZfsDriver.open(new ZfsDriver.Config(pool + "/b", folder.resolve("b"), "b")));
         } finally {
             zfs.runOnceFree(List.of("zpool", "destroy", "-f", pool));
@@ -153,16 +162,18 @@ class ReplacementTest {
 
     private void send(String snapshot, VolumeDriver to, List<String> theirs) throws IOException {
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
-        Optional<String> base = driver.bases(GUEST, snapshot).stream().filter(theirs::contains).findFirst();
+        Optional<String> base =
+                driver.bases(GUEST, snapshot).stream().filter(theirs::contains).findFirst();
         try (Increment increment = driver.increment(GUEST, base, snapshot)) {
             increment.writeTo(stream);
         }
-        assertThat(to.receive(GUEST, new ByteArrayInputStream(stream.toByteArray()))).isInstanceOf(ReceiveOutcome.Stored.class);
+        assertThat(to.receive(GUEST, new ByteArrayInputStream(stream.toByteArray())))
+                .isInstanceOf(ReceiveOutcome.Stored.class);
     }
 
     private String snapshot(long epoch) {
-        SnapshotOutcome outcome = driver.snapshot(
-                new SnapshotRequest(GUEST, epoch, 1, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
+        SnapshotOutcome outcome = driver.snapshot(new SnapshotRequest(
+                GUEST, epoch, 1, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
         return ((SnapshotOutcome.Taken) outcome).snapshot().id();
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.quorum.topology;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.audit.file.Mask;
 import dev.holdfast.audit.file.MaskedJournal;
 import dev.holdfast.audit.fold.Past;
@@ -35,13 +37,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 class BackupsOnTheLogTest {
 
     private static final SchemaCatalogue CATALOGUE = SchemaCatalogue.load();
     private static final Codecs NEWEST = Codecs.derivingIds();
-    private static final BackupPolicy DAILY = new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
+    private static final BackupPolicy DAILY =
+            new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
     private static final String ID = "ab".repeat(32);
 
     @Test
@@ -54,27 +55,60 @@ class BackupsOnTheLogTest {
             cluster.beatFor(Duration.ofSeconds(2));
             BackupOrder make = cluster.last(BackupEvent.MakeBackup.class).order();
             Backup backup = new Backup(
-                    ID, "vault", "b", make.replica(), PlayedCluster.NOW, PlayedCluster.NOW, 1, 2, 3, true, Duration.ZERO, "restic", "");
+                    ID,
+                    "vault",
+                    "b",
+                    make.replica(),
+                    PlayedCluster.NOW,
+                    PlayedCluster.NOW,
+                    1,
+                    2,
+                    3,
+                    true,
+                    Duration.ZERO,
+                    "restic",
+                    "");
             report(cluster, new BackupReport.BackupMade("db", "b", make.incarnation(), make.number(), backup, null));
             cluster.beatFor(Duration.ofSeconds(2));
             BackupOrder prove = cluster.last(BackupEvent.ProveBackup.class).order();
-            Proof proof = new Proof(Proof.Verdict.FAILED, ID, "vault", "c", null, PlayedCluster.NOW, 2, null, null, "db did not answer");
+            Proof proof = new Proof(
+                    Proof.Verdict.FAILED,
+                    ID,
+                    "vault",
+                    "c",
+                    null,
+                    PlayedCluster.NOW,
+                    2,
+                    null,
+                    null,
+                    "db did not answer");
             report(cluster, new BackupReport.ProofFailed("db", "c", prove.incarnation(), prove.number(), proof));
             cluster.send(TopicCatalogue.OPERATOR_COMMANDS, "db", request());
             cluster.beatFor(Duration.ofSeconds(2));
 
             ClusterState folded = cluster.folded();
             assertThat(cluster.events())
-                    .containsSubsequence("MakeBackup", "BackupFiled", "ProveBackup", "ProofFiled", "BackupRequested", "BackupWaiting");
-            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, GuestState.class).getLast().backups())
+                    .containsSubsequence(
+                            "MakeBackup",
+                            "BackupFiled",
+                            "ProveBackup",
+                            "ProofFiled",
+                            "BackupRequested",
+                            "BackupWaiting");
+            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, GuestState.class)
+                            .getLast()
+                            .backups())
                     .isEqualTo(folded.guests().get("db").backups());
-            assertThat(new EntityStore(cluster.driver.getKeyValueStore(QuorumTopology.STORE), new EntityCodec(NEWEST)).load().state())
+            assertThat(new EntityStore(cluster.driver.getKeyValueStore(QuorumTopology.STORE), new EntityCodec(NEWEST))
+                            .load()
+                            .state())
                     .isEqualTo(folded);
             assertThat(replays(cluster.journalValues())).isTrue();
             assertThat(replays(masked(cluster.journalValues()))).isTrue();
 
             Why why = new Why(new Past(NEWEST, cluster.journalValues().iterator()), Instant.MAX);
-            assertThat(why.named("db").orElseThrow().chain()).noneMatch(told -> told.decision().event() instanceof BackupEvent);
+            assertThat(why.named("db").orElseThrow().chain())
+                    .noneMatch(told -> told.decision().event() instanceof BackupEvent);
             assertThat(why.decision(make.number()).orElseThrow().chain())
                     .extracting(told -> told.decision().event())
                     .hasExactlyElementsOfTypes(BackupEvent.MakeBackup.class, BackupEvent.BackupFiled.class);
@@ -90,15 +124,21 @@ class BackupsOnTheLogTest {
             int decided = cluster.events().size();
             early(cluster, TopicCatalogue.GUEST_SPECS, backedUp(cluster));
             early(cluster, TopicCatalogue.OPERATOR_COMMANDS, request());
-            early(cluster, TopicCatalogue.REPLICA_REPORTS,
-                    new BackupReport.BackupUnderWay("db", "c", new Incarnation(1, 1), 1, new BackupProgress("reading", 0, 0)));
+            early(
+                    cluster,
+                    TopicCatalogue.REPLICA_REPORTS,
+                    new BackupReport.BackupUnderWay(
+                            "db", "c", new Incarnation(1, 1), 1, new BackupProgress("reading", 0, 0)));
             cluster.beatFor(Duration.ofSeconds(3));
 
             assertThat(cluster.events().stream().skip(decided)).isSubsetOf("RecordRefused");
             assertThat(cluster.written(TopicCatalogue.DEAD_LETTERS)).hasSize(3);
             assertThat(cluster.folded().clock()).isEqualTo(AlertClock.ZERO);
-            assertThat(cluster.folded().guests().get("db").spec()).isEqualTo(before.guests().get("db").spec());
-            assertThat(new EntityStore(cluster.driver.getKeyValueStore(QuorumTopology.STORE), new EntityCodec(older)).load().state())
+            assertThat(cluster.folded().guests().get("db").spec())
+                    .isEqualTo(before.guests().get("db").spec());
+            assertThat(new EntityStore(cluster.driver.getKeyValueStore(QuorumTopology.STORE), new EntityCodec(older))
+                            .load()
+                            .state())
                     .isEqualTo(cluster.folded());
             assertThat(replays(cluster.journalValues())).isTrue();
         }
@@ -114,11 +154,17 @@ class BackupsOnTheLogTest {
     }
 
     private static void early(PlayedCluster cluster, Topic topic, Record body) {
-        cluster.sendRaw(topic, "db".getBytes(StandardCharsets.UTF_8), NEWEST.of(topic).encode(body));
+        cluster.sendRaw(
+                topic, "db".getBytes(StandardCharsets.UTF_8), NEWEST.of(topic).encode(body));
     }
 
     private static GuestSpecChange backedUp(PlayedCluster cluster) {
-        return new GuestSpecChange("set", "nightshift", "", PlayedCluster.NOW, cluster.folded().guests().get("db").spec().backedUp(DAILY));
+        return new GuestSpecChange(
+                "set",
+                "nightshift",
+                "",
+                PlayedCluster.NOW,
+                cluster.folded().guests().get("db").spec().backedUp(DAILY));
     }
 
     private static OperatorCommand request() {
@@ -135,7 +181,8 @@ class BackupsOnTheLogTest {
 
     private static List<byte[]> masked(List<byte[]> journal) throws IOException {
         List<byte[]> masked = new ArrayList<>();
-        MaskedJournal writer = new MaskedJournal(Mask.of(Set.of("db"), Set.of("a", "b", "c")).andPasswords(), NEWEST, masked::add);
+        MaskedJournal writer =
+                new MaskedJournal(Mask.of(Set.of("db"), Set.of("a", "b", "c")).andPasswords(), NEWEST, masked::add);
         for (byte[] value : journal) {
             writer.add(value);
         }

@@ -30,7 +30,8 @@ public final class MachineCopy {
      *
      * @throws IOException if this node lacks something; says what to do
      */
-    public static List<String> command(GuestSpec spec, Path volume, String address, MachineSockets sockets) throws IOException {
+    public static List<String> command(GuestSpec spec, Path volume, String address, MachineSockets sockets)
+            throws IOException {
         MachineSpec machine = spec.machine();
         QemuProgram qemu = QemuProgram.find().orElseThrow(() -> new IOException(MachineProgram.NO_QEMU));
         if (machine.accelerator() == MachineSpec.Accelerator.KVM) {
@@ -44,7 +45,8 @@ public final class MachineCopy {
             }
         }
         Files.createDirectories(sockets.folder());
-        QemuCommand.Here here = new QemuCommand.Here(qemu.path(), qemu.type(machine.type()), volume, address, sockets, firmware, taps);
+        QemuCommand.Here here =
+                new QemuCommand.Here(qemu.path(), qemu.type(machine.type()), volume, address, sockets, firmware, taps);
         return new QemuCommand(spec.name(), machine, here).arguments();
     }
 }

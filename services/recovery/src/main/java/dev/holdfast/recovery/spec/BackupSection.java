@@ -15,13 +15,16 @@ final class BackupSection {
 
     private static final Pattern DAYS_OR_WEEKS = Pattern.compile("(\\d{1,6})\\s?([dw])");
     private static final Set<String> NEVER = Set.of("none", "never");
-    private static final String FORM = "must be a whole number and a unit, s, m (minutes), h, d or w, for example 24h or 14d";
+    private static final String FORM =
+            "must be a whole number and a unit, s, m (minutes), h, d or w, for example 24h or 14d";
 
     private BackupSection() {}
 
     /** Null if the file has none, or it is refused. */
     static BackupPolicy read(YamlSection guest, Problems problems) {
-        return guest.section("backup").flatMap(fields -> policy(fields, problems)).orElse(null);
+        return guest.section("backup")
+                .flatMap(fields -> policy(fields, problems))
+                .orElse(null);
     }
 
     private static Optional<BackupPolicy> policy(YamlSection fields, Problems problems) {
@@ -31,7 +34,9 @@ final class BackupSection {
                 () -> new BackupPolicy(
                         fields.text("to", null),
                         duration(fields, "every", BackupPolicy.DEFAULT_EVERY),
-                        fields.section("keep").flatMap(keep -> keep(keep, problems)).orElse(BackupKeep.DEFAULT),
+                        fields.section("keep")
+                                .flatMap(keep -> keep(keep, problems))
+                                .orElse(BackupKeep.DEFAULT),
                         NEVER.contains(fields.text("prove", "").toLowerCase(Locale.ROOT))
                                 ? null
                                 : duration(fields, "prove", BackupPolicy.DEFAULT_PROVE)));
@@ -54,7 +59,10 @@ final class BackupSection {
     private static Duration period(YamlSection fields, String field, Duration otherwise) {
         Duration period = duration(fields, field, otherwise);
         if (period.isPositive() && period.toDays() < 1) {
-            fields.refuse(field, fields.text(field, ""), "must be 0d or at least a day; m means minutes, so write a year as 365d");
+            fields.refuse(
+                    field,
+                    fields.text(field, ""),
+                    "must be 0d or at least a day; m means minutes, so write a year as 365d");
         }
         return period;
     }
@@ -67,7 +75,8 @@ final class BackupSection {
         String text = written.strip().toLowerCase(Locale.ROOT);
         Matcher days = DAYS_OR_WEEKS.matcher(text);
         if (days.matches()) {
-            return Duration.ofDays(Long.parseLong(days.group(1)) * (days.group(2).equals("w") ? 7 : 1));
+            return Duration.ofDays(
+                    Long.parseLong(days.group(1)) * (days.group(2).equals("w") ? 7 : 1));
         }
         // A capital M may mean months.
         return DurationText.parse(written.endsWith("M") ? written : text).orElseGet(() -> {

@@ -28,7 +28,10 @@ public final class GuestSpecText {
 
     /** A file with these fields. */
     public static String yaml(Map<String, Object> fields) {
-        return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build()).dumpToString(fields);
+        return new Dump(DumpSettings.builder()
+                        .setDefaultFlowStyle(FlowStyle.BLOCK)
+                        .build())
+                .dumpToString(fields);
     }
 
     /** The fields as they are written in a file, in the order of the commented example. */
@@ -48,12 +51,22 @@ public final class GuestSpecText {
             Long memory = spec.limits().memoryBytes();
             Integer cpus = spec.limits().milliCpus();
             putIfGiven(fields, "memory", memory == null ? null : ByteSizeText.of(memory));
-            putIfGiven(fields, "cpus", cpus == null ? null : BigDecimal.valueOf(cpus, 3).stripTrailingZeros().toPlainString());
+            putIfGiven(
+                    fields,
+                    "cpus",
+                    cpus == null
+                            ? null
+                            : BigDecimal.valueOf(cpus, 3).stripTrailingZeros().toPlainString());
         }
         fields.put("environment", new LinkedHashMap<>(spec.environment()));
         fields.put("volume", lower(spec.volume()));
         if (spec.address() != null) {
-            fields.put("address", spec.address() + (spec.network() == null ? "" : "/" + spec.network().prefix()));
+            fields.put(
+                    "address",
+                    spec.address()
+                            + (spec.network() == null
+                                    ? ""
+                                    : "/" + spec.network().prefix()));
         }
         if (spec.network() != null) {
             fields.put("interface", spec.network().interfaceName());
@@ -81,7 +94,7 @@ public final class GuestSpecText {
     private static Map<String, Object> probe(ProbeSpec probe) {
         Map<String, Object> fields = new LinkedHashMap<>();
         switch (probe) {
-            case ProbeSpec.Tcp tcp -> fields.put("kind", "tcp");
+            case ProbeSpec.Tcp _ -> fields.put("kind", "tcp");
             case ProbeSpec.Http http -> {
                 fields.put("kind", "http");
                 fields.put("path", http.path());

@@ -32,7 +32,9 @@ class BackupSectionTest {
     void daysAndWeeksAreUnits() {
         BackupKeep keep = new BackupKeep(Duration.ofDays(3), Duration.ofDays(70), Duration.ZERO);
 
-        assertThat(accepted("backup: {to: vault, every: 6H, keep: {daily: 3 d, weekly: 10W, monthly: 0d}, prove: Never}").backup())
+        assertThat(accepted(
+                                "backup: {to: vault, every: 6H, keep: {daily: 3 d, weekly: 10W, monthly: 0d}, prove: Never}")
+                        .backup())
                 .isEqualTo(new BackupPolicy("vault", Duration.ofHours(6), keep, null));
     }
 
@@ -41,7 +43,8 @@ class BackupSectionTest {
     void whatIsWrittenIsReadAgain(String backup) {
         GuestSpec spec = accepted("backup: " + backup);
 
-        assertThat(GuestSpecFile.parse("written", GuestSpecText.yaml(spec))).isEqualTo(new GuestSpecReading.Accepted(spec));
+        assertThat(GuestSpecFile.parse("written", GuestSpecText.yaml(spec)))
+                .isEqualTo(new GuestSpecReading.Accepted(spec));
     }
 
     @ParameterizedTest
@@ -59,7 +62,10 @@ class BackupSectionTest {
     void aMistakeNamesItsFieldAndTheRemedy(String backup, String field, String remedy) {
         GuestSpecReading reading = GuestSpecFile.parse("db.yaml", GUEST + "backup: " + backup);
 
-        assertThat(((GuestSpecReading.Refused) reading).problems()).singleElement().asString().contains(field, remedy);
+        assertThat(((GuestSpecReading.Refused) reading).problems())
+                .singleElement()
+                .asString()
+                .contains(field, remedy);
     }
 
     private static GuestSpec accepted(String more) {

@@ -42,7 +42,9 @@ public final class BackupFields {
     }
 
     public static Fields of(BackupProgress progress) {
-        return Fields.of("step", Passwords.masked(progress.step())).and("done", progress.done()).and("total", progress.total());
+        return Fields.of("step", Passwords.masked(progress.step()))
+                .and("done", progress.done())
+                .and("total", progress.total());
     }
 
     /**
@@ -60,17 +62,24 @@ public final class BackupFields {
                 .and("keep", keep == null ? null : keep(keep))
                 .and("verdict", verdict == null ? null : verdict.verdict())
                 .and("provenAt", verdict != null && verdict.verdict() == Proof.Verdict.PROVEN ? verdict.at() : null)
-                .and("proofs", entry.proofs().stream()
-                        .map(filed -> Fields.of("verdict", filed.what().verdict())
-                                .and("at", filed.what().at())
-                                .and("decision", filed.decision()))
-                        .toList());
+                .and(
+                        "proofs",
+                        entry.proofs().stream()
+                                .map(filed -> Fields.of("verdict", filed.what().verdict())
+                                        .and("at", filed.what().at())
+                                        .and("decision", filed.decision()))
+                                .toList());
     }
 
     /** A line of {@code backup list -o json} for a snapshot that only the target lists. Whoever made it chose its times. */
     public static Fields unknown(String guest, String target, String id, Instant dataAt, Instant at) {
-        return Fields.of("guest", guest).and("target", target).and("id", id).and("dataAt", dataAt).and("at", at)
-                .and("onLog", false).and("atTarget", true);
+        return Fields.of("guest", guest)
+                .and("target", target)
+                .and("id", id)
+                .and("dataAt", dataAt)
+                .and("at", at)
+                .and("onLog", false)
+                .and("atTarget", true);
     }
 
     static Fields keep(BackupKeep keep) {

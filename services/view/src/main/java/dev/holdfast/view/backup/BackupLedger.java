@@ -101,7 +101,10 @@ public final class BackupLedger {
 
         /** The last proof that passed or failed. One that was not tried to its end says nothing. */
         public Optional<Proof> verdict() {
-            return proofs.reversed().stream().map(Filed::what).filter(proof -> proof.verdict() != Proof.Verdict.NOT_PROVEN).findFirst();
+            return proofs.reversed().stream()
+                    .map(Filed::what)
+                    .filter(proof -> proof.verdict() != Proof.Verdict.NOT_PROVEN)
+                    .findFirst();
         }
     }
 
@@ -156,17 +159,21 @@ public final class BackupLedger {
 
     private void fill(ClusterAccess access) {
         try (TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS)) {
-            tail.onlyKeys(key -> covers(key) || key.equals(Finding.CLUSTER)).fromTime(filter.from()).readToEnd(received -> {
-                if (Occurrence.of(received).orElse(null) instanceof Occurrence.Decided decided) {
-                    see(decided.decision(), decided.at());
-                }
-            });
+            tail.onlyKeys(key -> covers(key) || key.equals(Finding.CLUSTER))
+                    .fromTime(filter.from())
+                    .readToEnd(received -> {
+                        if (Occurrence.of(received).orElse(null) instanceof Occurrence.Decided decided) {
+                            see(decided.decision(), decided.at());
+                        }
+                    });
         }
     }
 
     /** Whether this ledger would hold that guest's records. */
     public boolean covers(String guest) {
-        return filter.wants(guest) && (floor == null || guest.compareTo(floor) >= 0) && (ceiling == null || guest.compareTo(ceiling) < 0);
+        return filter.wants(guest)
+                && (floor == null || guest.compareTo(floor) >= 0)
+                && (ceiling == null || guest.compareTo(ceiling) < 0);
     }
 
     /** To be told of each decision, the oldest first. */
@@ -183,8 +190,10 @@ public final class BackupLedger {
             return;
         }
         switch (decision.event()) {
-            case BackupEvent.BackupFiled filed -> add(account(guest).backups, new Filed<>(name(guest), number, at, slim(filed.backup())));
-            case BackupEvent.ProofFiled filed -> add(account(guest).proofs, new Filed<>(name(guest), number, at, filed.proof()));
+            case BackupEvent.BackupFiled filed ->
+                add(account(guest).backups, new Filed<>(name(guest), number, at, slim(filed.backup())));
+            case BackupEvent.ProofFiled filed ->
+                add(account(guest).proofs, new Filed<>(name(guest), number, at, filed.proof()));
             case BackupEvent.BackupFailureFiled filed ->
                 add(account(guest).failures, new Filed<>(name(guest), number, at, filed.failure()));
             case GuestEvent.GuestDeclared declaration -> {
@@ -192,7 +201,7 @@ public final class BackupLedger {
                 given(guest, declaration.spec().backup(), at);
             }
             case GuestEvent.GuestRemoved _ -> given(guest, null, at);
-            default -> { }
+            default -> {}
         }
     }
 
@@ -248,7 +257,11 @@ public final class BackupLedger {
                 .filter(proof -> proof.what().backup() != null)
                 .collect(Collectors.groupingBy(proof -> proof.what().backup()));
         return known(guest).backups.stream()
-                .map(filed -> new Entry(guest, filed.decision(), filed.what(), proofs.getOrDefault(filed.what().id(), List.of())))
+                .map(filed -> new Entry(
+                        guest,
+                        filed.decision(),
+                        filed.what(),
+                        proofs.getOrDefault(filed.what().id(), List.of())))
                 .toList();
     }
 
@@ -280,7 +293,8 @@ public final class BackupLedger {
         held++;
         while (held > most) {
             if (floor == null || accounts.size() == 1) {
-                throw Failure.failed("the log has more than " + most + " backups and proofs for this. Name a guest or a shorter period");
+                throw Failure.failed("the log has more than " + most
+                        + " backups and proofs for this. Name a guest or a shorter period");
             }
             ceiling = accounts.lastKey();
             Account left = accounts.remove(ceiling);
@@ -290,8 +304,19 @@ public final class BackupLedger {
 
     private Backup slim(Backup backup) {
         return new Backup(
-                backup.id(), name(backup.target()), name(backup.node()), null, backup.dataAt(), backup.at(), backup.files(),
-                backup.bytes(), backup.added(), backup.first(), backup.took(), name(backup.engine()), "");
+                backup.id(),
+                name(backup.target()),
+                name(backup.node()),
+                null,
+                backup.dataAt(),
+                backup.at(),
+                backup.files(),
+                backup.bytes(),
+                backup.added(),
+                backup.first(),
+                backup.took(),
+                name(backup.engine()),
+                "");
     }
 
     private String name(String name) {

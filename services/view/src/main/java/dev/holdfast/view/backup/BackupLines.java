@@ -24,7 +24,10 @@ public final class BackupLines {
             .column("TARGET", guest -> guest.policy().to())
             .column("BACKUP", GuestBackups::summary)
             .column("ADDED", GuestBackups::added)
-            .column("NOTE", guest -> Stream.concat(guest.activity().stream(), guest.setbacks().stream()).collect(Collectors.joining("; ")));
+            .column(
+                    "NOTE",
+                    guest -> Stream.concat(guest.activity().stream(), guest.setbacks().stream())
+                            .collect(Collectors.joining("; ")));
 
     private final List<GuestBackups> guests;
     private final Instant now;
@@ -35,10 +38,13 @@ public final class BackupLines {
     }
 
     public BackupLines(ClusterState state, Instant now, Secrets secrets) {
-        this(state.guests().values().stream()
-                .filter(guest -> guest.spec().backup() != null)
-                .map(guest -> new GuestBackups(guest.name(), guest.spec().backup(), guest.backupsOrNone(), now, secrets))
-                .toList(), now);
+        this(
+                state.guests().values().stream()
+                        .filter(guest -> guest.spec().backup() != null)
+                        .map(guest -> new GuestBackups(
+                                guest.name(), guest.spec().backup(), guest.backupsOrNone(), now, secrets))
+                        .toList(),
+                now);
     }
 
     BackupLines(List<GuestBackups> guests, Instant now) {
@@ -68,23 +74,37 @@ public final class BackupLines {
     /** One sentence on all guests: the oldest data, the oldest proof, and who has none. Empty for no guests. */
     public String summary() {
         if (guests.size() <= 1) {
-            return guests.stream().map(only -> "Guest " + only.guest() + ": " + only.summary() + ".").collect(Collectors.joining());
+            return guests.stream()
+                    .map(only -> "Guest " + only.guest() + ": " + only.summary() + ".")
+                    .collect(Collectors.joining());
         }
-        List<GuestBackups> made = guests.stream().filter(guest -> guest.backups().newest().isPresent()).toList();
-        List<GuestBackups> unfailed = made.stream().filter(guest -> !guest.hasFailedProof()).toList();
+        List<GuestBackups> made = guests.stream()
+                .filter(guest -> guest.backups().newest().isPresent())
+                .toList();
+        List<GuestBackups> unfailed =
+                made.stream().filter(guest -> !guest.hasFailedProof()).toList();
         List<String> parts = new ArrayList<>();
-        made.stream().flatMap(guest -> guest.backups().newest().stream()).map(Backup::dataAt).min(Comparator.naturalOrder())
+        made.stream()
+                .flatMap(guest -> guest.backups().newest().stream())
+                .map(Backup::dataAt)
+                .min(Comparator.naturalOrder())
                 .ifPresent(oldest -> parts.add("at most " + BackupText.age(oldest, now) + " old"));
-        List<Instant> proofs = unfailed.stream().flatMap(guest -> Stream.ofNullable(guest.backups().proven())).map(Proof::at).toList();
-        proofs.stream().min(Comparator.naturalOrder())
-                .ifPresent(oldest -> parts.add(proofs.size() + " proven at most " + BackupText.age(oldest, now) + " ago"));
+        List<Instant> proofs = unfailed.stream()
+                .flatMap(guest -> Stream.ofNullable(guest.backups().proven()))
+                .map(Proof::at)
+                .toList();
+        proofs.stream()
+                .min(Comparator.naturalOrder())
+                .ifPresent(
+                        oldest -> parts.add(proofs.size() + " proven at most " + BackupText.age(oldest, now) + " ago"));
         count(parts, made, GuestBackups::hasFailedProof, "with a FAILED proof");
         count(parts, unfailed, guest -> guest.backups().proven() == null, "never proven");
         count(parts, guests, guest -> guest.backups().newest().isEmpty(), "with no backup yet");
         return "Backups of " + guests.size() + " guests: " + String.join(", ", parts) + ".";
     }
 
-    private static void count(List<String> parts, List<GuestBackups> among, Predicate<GuestBackups> which, String words) {
+    private static void count(
+            List<String> parts, List<GuestBackups> among, Predicate<GuestBackups> which, String words) {
         long count = among.stream().filter(which).count();
         if (count > 0) {
             parts.add(count + " " + words);
@@ -98,11 +118,17 @@ public final class BackupLines {
 
     /** Adds {@code backupTargets}. */
     public Fields withTargets(Fields status) {
-        return guests.isEmpty() ? status : status.and("backupTargets", TargetRoom.of(guests).stream().map(TargetRoom::fields).toList());
+        return guests.isEmpty()
+                ? status
+                : status.and(
+                        "backupTargets",
+                        TargetRoom.of(guests).stream().map(TargetRoom::fields).toList());
     }
 
     /** Adds {@code backup} if that guest has one. */
     public Fields withGuest(Fields fields, GuestState guest) {
-        return of(guest.name()).map(backups -> fields.and("backup", backups.fields())).orElse(fields);
+        return of(guest.name())
+                .map(backups -> fields.and("backup", backups.fields()))
+                .orElse(fields);
     }
 }

@@ -60,7 +60,10 @@ public final class BackupListFile {
                 }
             }
         } catch (JsonProcessingException broken) {
-            throw wrong(name, broken.getLocation() == null ? line : broken.getLocation().getLineNr(), "it is cut, or is no JSON");
+            throw wrong(
+                    name,
+                    broken.getLocation() == null ? line : broken.getLocation().getLineNr(),
+                    "it is cut, or is no JSON");
         } catch (IllegalArgumentException | DateTimeException bad) {
             throw wrong(name, line, bad.getMessage());
         }
@@ -92,16 +95,23 @@ public final class BackupListFile {
                 ? null
                 : new BackupKeep(millis(values, "dailyMs"), millis(values, "weeklyMs"), millis(values, "monthlyMs"));
         return new Line(
-                required(values, "guest"), required(values, "target"), id, Instant.parse(required(values, "at")), keep,
+                required(values, "guest"),
+                required(values, "target"),
+                id,
+                Instant.parse(required(values, "at")),
+                keep,
                 verdict(values.get("verdict")));
     }
 
     private static Proof.Verdict verdict(String text) {
-        return text == null ? null : switch (text.toLowerCase(Locale.ROOT)) {
-            case "proven" -> Proof.Verdict.PROVEN;
-            case "failed" -> Proof.Verdict.FAILED;
-            default -> throw new IllegalArgumentException("verdict '" + text + "' must be proven, failed or null");
-        };
+        return text == null
+                ? null
+                : switch (text.toLowerCase(Locale.ROOT)) {
+                    case "proven" -> Proof.Verdict.PROVEN;
+                    case "failed" -> Proof.Verdict.FAILED;
+                    default ->
+                        throw new IllegalArgumentException("verdict '" + text + "' must be proven, failed or null");
+                };
     }
 
     private static Duration millis(Map<String, String> values, String field) {
@@ -117,6 +127,7 @@ public final class BackupListFile {
     }
 
     private static Failure wrong(String name, int line, String what) {
-        return Failure.badInput(name + ", line " + line + ": " + what + ". Write the file again with './holdfast backup list -o json'");
+        return Failure.badInput(
+                name + ", line " + line + ": " + what + ". Write the file again with './holdfast backup list -o json'");
     }
 }

@@ -28,7 +28,8 @@ public final class BackupText {
     /** A backup that was just made, in two sentences. */
     public static String made(String guest, Backup backup) {
         return "Backup " + Backup.shortId(backup.id()) + " of " + guest + " is at " + backup.target() + ": data of "
-                + time(backup.dataAt()) + ", " + Size.of(backup.bytes()) + " in " + count(backup.files(), "file") + ". It added "
+                + time(backup.dataAt()) + ", " + Size.of(backup.bytes()) + " in " + count(backup.files(), "file")
+                + ". It added "
                 + Size.of(backup.added()) + " and took " + Span.of(backup.took()) + " on node " + backup.node() + ".";
     }
 
@@ -43,7 +44,10 @@ public final class BackupText {
 
     /** The same receipt for a page, where blanks do not line up. */
     public static List<String> sentences(String guest, Proof proof) {
-        return receipt(guest, proof, (name, value) -> Character.toUpperCase(name.charAt(0)) + name.substring(1) + ": " + value);
+        return receipt(
+                guest,
+                proof,
+                (name, value) -> Character.toUpperCase(name.charAt(0)) + name.substring(1) + ": " + value);
     }
 
     private static List<String> receipt(String guest, Proof proof, BinaryOperator<String> fact) {
@@ -53,7 +57,9 @@ public final class BackupText {
             lines.add(fact.apply("data of", time(proof.dataAt()) + " (" + age(proof.dataAt(), proof.at()) + " old)"));
         }
         if (proof.restoreTook() != null) {
-            lines.add(fact.apply("restore", Size.of(proof.bytes()) + " from " + proof.target() + " in " + Span.of(proof.restoreTook())));
+            lines.add(fact.apply(
+                    "restore",
+                    Size.of(proof.bytes()) + " from " + proof.target() + " in " + Span.of(proof.restoreTook())));
         }
         if (proof.answerTook() != null) {
             lines.add(fact.apply("first answer", Span.of(proof.answerTook()) + " after the start"));
@@ -70,12 +76,14 @@ public final class BackupText {
     }
 
     private static String headline(String guest, Proof proof) {
-        String backup = (proof.backup() == null ? "The backup" : "Backup " + Backup.shortId(proof.backup())) + " of " + guest;
-        return backup + switch (proof.verdict()) {
-            case PROVEN -> " is proven: a restored copy answered its probe.";
-            case FAILED -> " FAILED its proof.";
-            case NOT_PROVEN -> " is not proven: the proof could not be tried to its end.";
-        };
+        String backup =
+                (proof.backup() == null ? "The backup" : "Backup " + Backup.shortId(proof.backup())) + " of " + guest;
+        return backup
+                + switch (proof.verdict()) {
+                    case PROVEN -> " is proven: a restored copy answered its probe.";
+                    case FAILED -> " FAILED its proof.";
+                    case NOT_PROVEN -> " is not proven: the proof could not be tried to its end.";
+                };
     }
 
     /** {@code passed}, {@code FAILED} or {@code not tried}. */

@@ -32,7 +32,9 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
 
     private String proof() {
         if (hasFailedProof()) {
-            return isFailed(backups.unproven()) ? "proof FAILED " + ago(backups.unproven().at()) : "its proof FAILED";
+            return isFailed(backups.unproven())
+                    ? "proof FAILED " + ago(backups.unproven().at())
+                    : "its proof FAILED";
         }
         if (backups.proven() == null) {
             return policy.prove() == null ? "proofs are off" : "never proven";
@@ -42,7 +44,8 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
 
     /** A proof of an older backup that passed does not make up for the newest. */
     boolean hasFailedProof() {
-        return isFailed(backups.unproven()) || backups.newest().filter(backups::hasFailedItsProof).isPresent();
+        return isFailed(backups.unproven())
+                || backups.newest().filter(backups::hasFailedItsProof).isPresent();
     }
 
     private static boolean isFailed(Proof proof) {
@@ -51,13 +54,18 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
 
     /** Whether it has a backup and a proof that passed, and nothing has failed or is late. */
     public boolean isSound() {
-        return backups.newest().isPresent() && backups.proven() != null && !hasFailedProof() && !backups.late()
+        return backups.newest().isPresent()
+                && backups.proven() != null
+                && !hasFailedProof()
+                && !backups.late()
                 && backups.failure() == null;
     }
 
     /** What the newest run added; null if there is none. */
     public String added() {
-        return backups.newest().map(newest -> Size.of(newest.added()) + (newest.first() ? " (first backup)" : "")).orElse(null);
+        return backups.newest()
+                .map(newest -> Size.of(newest.added()) + (newest.first() ? " (first backup)" : ""))
+                .orElse(null);
     }
 
     /** What is under way or waits. */
@@ -77,8 +85,8 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
     public List<String> setbacks() {
         List<String> setbacks = new ArrayList<>();
         if (backups.failure() != null) {
-            setbacks.add("last backup failed " + ago(backups.failure().at()) + " on node " + backups.failure().node() + ": "
-                    + masked(backups.failure().reason()));
+            setbacks.add("last backup failed " + ago(backups.failure().at()) + " on node "
+                    + backups.failure().node() + ": " + masked(backups.failure().reason()));
         }
         Proof proof = backups.unproven();
         if (proof != null) {
@@ -97,23 +105,32 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
                 .and("everyMs", policy.every())
                 .and("proveMs", policy.prove())
                 .and("ageMs", newest == null ? null : since(newest.dataAt()))
-                .and("provenAgeMs", backups.proven() == null ? null : since(backups.proven().at()))
+                .and(
+                        "provenAgeMs",
+                        backups.proven() == null ? null : since(backups.proven().at()))
                 .and("late", backups.late())
                 .and("waiting", backups.waiting() == null ? null : masked(backups.waiting()))
                 .and("underWay", underWay())
-                .and("newest", newest == null ? null : BackupFields.of(guest, newest).and("remarks", masked(newest.remarks())))
-                .and("failure", backups.failure() == null
-                        ? null
-                        : BackupFields.of(guest, backups.failure()).and("reason", masked(backups.failure().reason())))
+                .and(
+                        "newest",
+                        newest == null ? null : BackupFields.of(guest, newest).and("remarks", masked(newest.remarks())))
+                .and(
+                        "failure",
+                        backups.failure() == null
+                                ? null
+                                : BackupFields.of(guest, backups.failure())
+                                        .and("reason", masked(backups.failure().reason())))
                 .and("proven", receipt(backups.proven()))
                 .and("unproven", receipt(backups.unproven()));
     }
 
     private Fields underWay() {
         BackupOrder order = backups.order();
-        return order == null ? null : Fields.of("kind", order.kind())
-                .and("node", order.node())
-                .and("progress", backups.progress() == null ? null : BackupFields.of(backups.progress()));
+        return order == null
+                ? null
+                : Fields.of("kind", order.kind())
+                        .and("node", order.node())
+                        .and("progress", backups.progress() == null ? null : BackupFields.of(backups.progress()));
     }
 
     private Fields receipt(Proof proof) {

@@ -11,18 +11,22 @@ import dev.holdfast.view.output.Span;
 public final class ProofLines {
 
     /** One line for each proof. */
-    public static final Listing<Filed<Proof>> RECEIPTS =
-            new Listing<Filed<Proof>>(filed -> BackupFields.of(filed.guest(), filed.what()).and("decision", filed.decision()))
-                    .column("DECISION", filed -> String.valueOf(filed.decision()))
-                    .column("ENDED", filed -> BackupText.time(filed.what().at()))
-                    .column("GUEST", Filed::guest)
-                    .column("PROOF", filed -> BackupText.verdict(filed.what().verdict()))
-                    .column("BACKUP", filed -> filed.what().backup() == null ? null : Backup.shortId(filed.what().backup()))
-                    .column("DATA AGE", filed -> dataAge(filed.what()))
-                    .column("RESTORE", filed -> Span.of(filed.what().restoreTook()))
-                    .column("ANSWER", filed -> Span.of(filed.what().answerTook()))
-                    .column("NODE", filed -> filed.what().node())
-                    .column("DETAIL", filed -> filed.what().detail());
+    public static final Listing<Filed<Proof>> RECEIPTS = new Listing<Filed<Proof>>(
+                    filed -> BackupFields.of(filed.guest(), filed.what()).and("decision", filed.decision()))
+            .column("DECISION", filed -> String.valueOf(filed.decision()))
+            .column("ENDED", filed -> BackupText.time(filed.what().at()))
+            .column("GUEST", Filed::guest)
+            .column("PROOF", filed -> BackupText.verdict(filed.what().verdict()))
+            .column(
+                    "BACKUP",
+                    filed -> filed.what().backup() == null
+                            ? null
+                            : Backup.shortId(filed.what().backup()))
+            .column("DATA AGE", filed -> dataAge(filed.what()))
+            .column("RESTORE", filed -> Span.of(filed.what().restoreTook()))
+            .column("ANSWER", filed -> Span.of(filed.what().answerTook()))
+            .column("NODE", filed -> filed.what().node())
+            .column("DETAIL", filed -> filed.what().detail());
 
     /** One line for each guest. */
     public static final Listing<ProofReport.Guest> SUMMARY = new Listing<>(ProofLines::fields)

@@ -26,7 +26,13 @@ import java.util.stream.Stream;
  * @param without guests that have no backup in the period
  */
 public record ProofReport(
-        String cluster, String clusterId, Instant from, Instant until, Instant madeAt, String only, List<Guest> guests,
+        String cluster,
+        String clusterId,
+        Instant from,
+        Instant until,
+        Instant madeAt,
+        String only,
+        List<Guest> guests,
         List<String> without) {
 
     private static final int FIRST_YEAR = 2000;
@@ -40,7 +46,9 @@ public record ProofReport(
     public record Guest(String name, int backups, int failedBackups, List<Filed<Proof>> proofs, Gap gap) {
 
         public long count(Proof.Verdict verdict) {
-            return proofs.stream().filter(filed -> filed.what().verdict() == verdict).count();
+            return proofs.stream()
+                    .filter(filed -> filed.what().verdict() == verdict)
+                    .count();
         }
     }
 
@@ -85,19 +93,31 @@ public record ProofReport(
         state.guests().keySet().stream().filter(ledger::covers).forEach(names::add);
         String only = ledger.filter().guests().stream().findFirst().orElse(null);
         if (only != null && names.isEmpty()) {
-            throw Failure.badInput("no guest '" + only + "' exists, or had a backup in that period. './holdfast status' lists the guests");
+            throw Failure.badInput("no guest '" + only
+                    + "' exists, or had a backup in that period. './holdfast status' lists the guests");
         }
-        List<Guest> guests = ledger.guests().stream().map(name -> guest(ledger, name, new Gap(from, until), secrets)).toList();
+        List<Guest> guests = ledger.guests().stream()
+                .map(name -> guest(ledger, name, new Gap(from, until), secrets))
+                .toList();
         return new ProofReport(
-                cluster, state.settings() == null ? "" : state.settings().clusterId(), from, until, now, only, guests,
+                cluster,
+                state.settings() == null ? "" : state.settings().clusterId(),
+                from,
+                until,
+                now,
+                only,
+                guests,
                 names.stream().filter(name -> ledger.backups(name).isEmpty()).toList());
     }
 
     private static Guest guest(BackupLedger ledger, String name, Gap period, Secrets secrets) {
         List<Entry> backups = ledger.backups(name);
-        List<Filed<Proof>> proofs = ledger.proofs(name).stream().map(filed -> masked(filed, secrets)).toList();
+        List<Filed<Proof>> proofs = ledger.proofs(name).stream()
+                .map(filed -> masked(filed, secrets))
+                .toList();
         // Failures or proofs before it show that the guest needed a backup earlier.
-        Optional<Instant> firstEver = backups.stream().limit(1)
+        Optional<Instant> firstEver = backups.stream()
+                .limit(1)
                 .filter(entry -> entry.backup().first())
                 .filter(entry -> Stream.concat(proofs.stream(), ledger.failures(name).stream())
                         .noneMatch(filed -> filed.decision() < entry.decision()))
@@ -109,7 +129,9 @@ public record ProofReport(
     }
 
     private static Gap longestGap(List<Filed<Proof>> proofs, Instant begin, Instant end) {
-        Stream<Instant> passed = proofs.stream().filter(filed -> filed.what().verdict() == Proof.Verdict.PROVEN).map(Filed::at);
+        Stream<Instant> passed = proofs.stream()
+                .filter(filed -> filed.what().verdict() == Proof.Verdict.PROVEN)
+                .map(Filed::at);
         Gap longest = new Gap(begin, begin);
         Instant last = begin;
         for (Instant next : Stream.concat(passed, Stream.of(end)).toList()) {
@@ -122,9 +144,21 @@ public record ProofReport(
 
     private static Filed<Proof> masked(Filed<Proof> filed, Secrets secrets) {
         Proof proof = filed.what();
-        return new Filed<>(filed.guest(), filed.decision(), filed.at(), new Proof(
-                proof.verdict(), proof.backup(), proof.target(), proof.node(), proof.dataAt(), proof.at(), proof.bytes(),
-                proof.restoreTook(), proof.answerTook(), PlainText.line(secrets.masked(proof.detail()))));
+        return new Filed<>(
+                filed.guest(),
+                filed.decision(),
+                filed.at(),
+                new Proof(
+                        proof.verdict(),
+                        proof.backup(),
+                        proof.target(),
+                        proof.node(),
+                        proof.dataAt(),
+                        proof.at(),
+                        proof.bytes(),
+                        proof.restoreTook(),
+                        proof.answerTook(),
+                        PlainText.line(secrets.masked(proof.detail()))));
     }
 
     private static Instant earlier(Instant one, Instant other) {

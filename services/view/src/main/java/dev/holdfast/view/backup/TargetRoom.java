@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param weekly bytes that are added in a week; null until a guest has a backup after its first
  * @param uncounted guests that have no backup after their first yet
  */
-public record TargetRoom(String target, boolean reached, Long free, Instant freeAt, Long weekly, int uncounted, Instant now) {
+public record TargetRoom(
+        String target, boolean reached, Long free, Instant freeAt, Long weekly, int uncounted, Instant now) {
 
     /** What to do if a target notes no free space. */
     public static final String REMEDY = "run './holdfast backup space' at the target, every hour";
@@ -42,15 +43,27 @@ public record TargetRoom(String target, boolean reached, Long free, Instant free
     }
 
     private static TargetRoom of(String target, List<GuestBackups> guests) {
-        List<TargetFacts> facts = guests.stream().map(guest -> guest.backups().target()).filter(Objects::nonNull).toList();
-        Optional<TargetFacts> newest = Stream.concat(facts.stream(), guests.stream().flatMap(TargetRoom::foundFull))
+        List<TargetFacts> facts = guests.stream()
+                .map(guest -> guest.backups().target())
+                .filter(Objects::nonNull)
+                .toList();
+        Optional<TargetFacts> newest = Stream.concat(
+                        facts.stream(), guests.stream().flatMap(TargetRoom::foundFull))
                 .filter(each -> each.freeBytes() != null && each.freeAt() != null)
                 .max(Comparator.comparing(TargetFacts::freeAt));
-        List<Double> rates = guests.stream().flatMap(guest -> weekly(guest).stream()).toList();
-        Long weekly = rates.isEmpty() ? null : Math.round(rates.stream().mapToDouble(rate -> rate).sum());
+        List<Double> rates =
+                guests.stream().flatMap(guest -> weekly(guest).stream()).toList();
+        Long weekly = rates.isEmpty()
+                ? null
+                : Math.round(rates.stream().mapToDouble(rate -> rate).sum());
         return new TargetRoom(
-                target, !facts.isEmpty(), newest.map(TargetFacts::freeBytes).orElse(null), newest.map(TargetFacts::freeAt).orElse(null),
-                weekly, guests.size() - rates.size(), guests.getFirst().now());
+                target,
+                !facts.isEmpty(),
+                newest.map(TargetFacts::freeBytes).orElse(null),
+                newest.map(TargetFacts::freeAt).orElse(null),
+                weekly,
+                guests.size() - rates.size(),
+                guests.getFirst().now());
     }
 
     /** A backup that found the target full outdates what was noted before it. */
@@ -63,12 +76,14 @@ public record TargetRoom(String target, boolean reached, Long free, Instant free
     /** What was added after the oldest recent backup, over the time since. Two backups by hand within a minute are no trend. */
     private static Optional<Double> weekly(GuestBackups guest) {
         List<Backup> recent = guest.backups().recent();
-        List<Backup> later = recent.stream().skip(1).filter(backup -> !backup.first()).toList();
+        List<Backup> later =
+                recent.stream().skip(1).filter(backup -> !backup.first()).toList();
         if (later.isEmpty()) {
             return Optional.empty();
         }
         long millis = Math.max(
-                guest.policy().every().toMillis(), Duration.between(recent.getFirst().at(), recent.getLast().at()).toMillis());
+                guest.policy().every().toMillis(),
+                Duration.between(recent.getFirst().at(), recent.getLast().at()).toMillis());
         return Optional.of(later.stream().mapToDouble(Backup::added).sum() * WEEK_MILLIS / millis);
     }
 
@@ -99,11 +114,15 @@ public record TargetRoom(String target, boolean reached, Long free, Instant free
         if (weekly == null) {
             return free == null ? "" : "How long it lasts is unknown until the second backup.";
         }
-        String growth = weekly <= 0 ? "The recent backups added nothing." : "Backups add " + Size.of(weekly) + " a week.";
+        String growth =
+                weekly <= 0 ? "The recent backups added nothing." : "Backups add " + Size.of(weekly) + " a week.";
         if (weeks() != null) {
             growth = "It lasts " + lasts(weeks()) + " at " + Size.of(weekly) + " a week. Thinning is not counted.";
         }
-        return growth + (uncounted == 0 ? "" : " Left out: " + BackupText.count(uncounted, "guest") + " without a second backup.");
+        return growth
+                + (uncounted == 0
+                        ? ""
+                        : " Left out: " + BackupText.count(uncounted, "guest") + " without a second backup.");
     }
 
     private static String lasts(long weeks) {
@@ -115,7 +134,8 @@ public record TargetRoom(String target, boolean reached, Long free, Instant free
 
     /** All of it. */
     public String sentence() {
-        return ("Target " + target + ": " + space() + ". " + forecast()).strip() + (notesNoSpace() ? " To do: " + REMEDY + "." : "");
+        return ("Target " + target + ": " + space() + ". " + forecast()).strip()
+                + (notesNoSpace() ? " To do: " + REMEDY + "." : "");
     }
 
     Fields fields() {

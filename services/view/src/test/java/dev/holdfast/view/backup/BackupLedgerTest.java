@@ -24,9 +24,13 @@ import org.junit.jupiter.api.Test;
 class BackupLedgerTest {
 
     private final Samples log = new Samples()
-            .made("db", 0).made("wiki", 0).made("mail", 0)
+            .made("db", 0)
+            .made("wiki", 0)
+            .made("mail", 0)
             .proved("db", PROVEN, 0, 0, "200")
-            .made("db", 1).made("wiki", 1).made("db", 2)
+            .made("db", 1)
+            .made("wiki", 1)
+            .made("db", 2)
             .proved("db", PROVEN, 1, 2, "200")
             .proved("db", FAILED, 1, 3, "damaged")
             .proved("db", NOT_PROVEN, 0, 4, "no memory");
@@ -47,10 +51,12 @@ class BackupLedgerTest {
     void theListCarriesForEachBackupItsLastProofThatPassedOrFailed() throws IOException {
         String file = listOfDb() + Json.line(BackupFields.unknown("db", "vault", id(9), day(9), day(9)));
 
-        assertThat(read(file.getBytes(UTF_16))).isEqualTo(read(("\uFEFF" + file).getBytes(UTF_8))).containsExactly(
-                new Line("db", "vault", id(0), day(0), BackupKeep.DEFAULT, PROVEN),
-                new Line("db", "vault", id(1), day(1), BackupKeep.DEFAULT, FAILED),
-                new Line("db", "vault", id(2), day(2), BackupKeep.DEFAULT, null));
+        assertThat(read(file.getBytes(UTF_16)))
+                .isEqualTo(read(("\uFEFF" + file).getBytes(UTF_8)))
+                .containsExactly(
+                        new Line("db", "vault", id(0), day(0), BackupKeep.DEFAULT, PROVEN),
+                        new Line("db", "vault", id(1), day(1), BackupKeep.DEFAULT, FAILED),
+                        new Line("db", "vault", id(2), day(2), BackupKeep.DEFAULT, null));
     }
 
     @Test
@@ -60,7 +66,8 @@ class BackupLedgerTest {
         assertThatThrownBy(() -> read(list.substring(0, list.length() - 20).getBytes(UTF_8)))
                 .hasMessageContaining("known.json, line 3: it is cut");
         assertThatThrownBy(() -> read("GUEST  TARGET".getBytes(UTF_8))).hasMessageContaining("backup list -o json");
-        assertThatThrownBy(() -> read(list.replace(id(1), "abc").getBytes(UTF_8))).hasMessageContaining("line 2: id 'abc'");
+        assertThatThrownBy(() -> read(list.replace(id(1), "abc").getBytes(UTF_8)))
+                .hasMessageContaining("line 2: id 'abc'");
     }
 
     @Test
@@ -68,7 +75,9 @@ class BackupLedgerTest {
         BackupLedger ledger = log.tell(new BackupLedger(Filter.of("db").between(day(1), day(3))));
 
         assertThat(ledger.guests()).containsExactly("db");
-        assertThat(ledger.backups("db")).extracting(entry -> entry.backup().id()).containsExactly(id(1), id(2));
+        assertThat(ledger.backups("db"))
+                .extracting(entry -> entry.backup().id())
+                .containsExactly(id(1), id(2));
         assertThat(ledger.proofs("db")).extracting(BackupLedger.Filed::decision).containsExactly(108L);
     }
 
@@ -76,11 +85,18 @@ class BackupLedgerTest {
     void whatDoesNotFitIsReadInPartsOfWholeGuestsOrRefused() {
         List<String> parts = new ArrayList<>();
 
-        BackupLedger.inParts(Filter.ALL, 7, log::tell, part -> parts.add(
-                part.guests().stream().map(guest -> guest + " " + part.backups(guest).size()).collect(Collectors.joining(", "))));
+        BackupLedger.inParts(
+                Filter.ALL,
+                7,
+                log::tell,
+                part -> parts.add(part.guests().stream()
+                        .map(guest -> guest + " " + part.backups(guest).size())
+                        .collect(Collectors.joining(", "))));
 
         assertThat(parts).containsExactly("db 3", "mail 1, wiki 2");
-        assertThatThrownBy(() -> BackupLedger.inParts(Filter.ALL, 6, log::tell, _ -> {})).hasMessageContaining("more than 6");
-        assertThatThrownBy(() -> log.tell(new BackupLedger(Filter.ALL, 7, null))).hasMessageContaining("Name a guest");
+        assertThatThrownBy(() -> BackupLedger.inParts(Filter.ALL, 6, log::tell, _ -> {}))
+                .hasMessageContaining("more than 6");
+        assertThatThrownBy(() -> log.tell(new BackupLedger(Filter.ALL, 7, null)))
+                .hasMessageContaining("Name a guest");
     }
 }

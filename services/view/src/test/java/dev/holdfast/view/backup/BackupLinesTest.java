@@ -55,24 +55,42 @@ class BackupLinesTest {
         BackupPolicy off = new BackupPolicy("vault", DAILY.every(), DAILY.keep(), null);
 
         assertThat(guest(DAILY, proofs(PASSED, null)).summary()).isEqualTo("backup 14 h old, proven 3 days ago");
-        assertThat(guest(DAILY, proofs(null, proof(NOT_PROVEN, 4, 4, "busy"))).summary()).isEqualTo("backup 14 h old, never proven");
-        assertThat(guest(DAILY, proofs(PASSED, proof(FAILED, 4, 4, "x"))).summary()).isEqualTo("backup 14 h old, proof FAILED 14 h ago");
+        assertThat(guest(DAILY, proofs(null, proof(NOT_PROVEN, 4, 4, "busy"))).summary())
+                .isEqualTo("backup 14 h old, never proven");
+        assertThat(guest(DAILY, proofs(PASSED, proof(FAILED, 4, 4, "x"))).summary())
+                .isEqualTo("backup 14 h old, proof FAILED 14 h ago");
         assertThat(guest(off, proofs(null, null)).summary()).isEqualTo("backup 14 h old, proofs are off");
         assertThat(guest(DAILY, Backups.NONE).summary()).isEqualTo("no backup yet");
     }
 
     @Test
     void progressAndFailuresAreShownWithoutPasswordsOrControlCharacters() {
-        BackupOrder order = new BackupOrder(7, BackupOrder.Kind.MAKE, "b", null, "vault", null, null, null, false, null);
-        BackupFailure failure = new BackupFailure(BackupFailure.Kind.UNREACHABLE, "c", "https://u:hunter22@vault\u001b[2J", day(4));
-        GuestBackups guest = guest(DAILY, new Backups(
-                order, new BackupProgress("sending", 256 * MIB, 1_024 * MIB), null, null, true, THREE, failure, null, null, null));
+        BackupOrder order =
+                new BackupOrder(7, BackupOrder.Kind.MAKE, "b", null, "vault", null, null, null, false, null);
+        BackupFailure failure =
+                new BackupFailure(BackupFailure.Kind.UNREACHABLE, "c", "https://u:hunter22@vault\u001b[2J", day(4));
+        GuestBackups guest = guest(
+                DAILY,
+                new Backups(
+                        order,
+                        new BackupProgress("sending", 256 * MIB, 1_024 * MIB),
+                        null,
+                        null,
+                        true,
+                        THREE,
+                        failure,
+                        null,
+                        null,
+                        null));
 
-        assertThat(BackupLines.LISTING.lines(OutputFormat.TEXT, List.of(guest)).getLast()).contains(
-                "backup 14 h old (late), never proven  300 MiB",
-                "backup under way on node b: sending, 256 MiB of 1.0 GiB (25 %)",
-                "last backup failed 14 h ago on node c: https://u:(masked)@vault [2J");
-        assertThat(Json.line(guest.fields())).contains("\"ageMs\":50400000", "\"late\":true").doesNotContain("hunter22");
+        assertThat(BackupLines.LISTING.lines(OutputFormat.TEXT, List.of(guest)).getLast())
+                .contains(
+                        "backup 14 h old (late), never proven  300 MiB",
+                        "backup under way on node b: sending, 256 MiB of 1.0 GiB (25 %)",
+                        "last backup failed 14 h ago on node c: https://u:(masked)@vault [2J");
+        assertThat(Json.line(guest.fields()))
+                .contains("\"ageMs\":50400000", "\"late\":true")
+                .doesNotContain("hunter22");
     }
 
     @Test
@@ -80,26 +98,34 @@ class BackupLinesTest {
         GuestBackups older = at(new TargetFacts(true, 1L, day(0)), THREE);
         GuestBackups newer = at(new TargetFacts(true, 14_700 * MIB, day(4)), THREE);
 
-        assertThat(room(older, newer, at(null, List.of(backup(0, 9_000 * MIB))))).isEqualTo(
-                "Target vault: 14 GiB free, noted 14 h ago. It lasts about 10 weeks at 1.4 GiB a week. Thinning is not counted. "
-                        + "Left out: 1 guest without a second backup.");
-        assertThat(room(at(new TargetFacts(true, 7_350 * MIB, day(-52)), THREE))).contains("noted 56 days ago", "about 2 weeks");
+        assertThat(room(older, newer, at(null, List.of(backup(0, 9_000 * MIB)))))
+                .isEqualTo(
+                        "Target vault: 14 GiB free, noted 14 h ago. It lasts about 10 weeks at 1.4 GiB a week. Thinning is not counted. "
+                                + "Left out: 1 guest without a second backup.");
+        assertThat(room(at(new TargetFacts(true, 7_350 * MIB, day(-52)), THREE)))
+                .contains("noted 56 days ago", "about 2 weeks");
     }
 
     @Test
     void spaceThatIsNotNotedIsUnknownWithItsRemedy() {
-        assertThat(room(at(new TargetFacts(true, null, null), THREE))).contains("space left unknown", "backup space' at the target");
+        assertThat(room(at(new TargetFacts(true, null, null), THREE)))
+                .contains("space left unknown", "backup space' at the target");
         assertThat(room(at(null, List.of()))).isEqualTo("Target vault: space left unknown until the first backup.");
     }
 
     @Test
     void theShortSentenceCountsGuestsWithoutProofOrBackup() {
-        BackupLines lines = new BackupLines(List.of(
-                guest(DAILY, proofs(PASSED, null)), guest(DAILY, proofs(null, null)), guest(DAILY, Backups.NONE),
-                guest(DAILY, proofs(PASSED, proof(FAILED, 4, 4, "x")))), NOW);
+        BackupLines lines = new BackupLines(
+                List.of(
+                        guest(DAILY, proofs(PASSED, null)),
+                        guest(DAILY, proofs(null, null)),
+                        guest(DAILY, Backups.NONE),
+                        guest(DAILY, proofs(PASSED, proof(FAILED, 4, 4, "x")))),
+                NOW);
 
-        assertThat(lines.summary()).isEqualTo("Backups of 4 guests: at most 14 h old, 1 proven at most 3 days ago, "
-                + "1 with a FAILED proof, 1 never proven, 1 with no backup yet.");
+        assertThat(lines.summary())
+                .isEqualTo("Backups of 4 guests: at most 14 h old, 1 proven at most 3 days ago, "
+                        + "1 with a FAILED proof, 1 never proven, 1 with no backup yet.");
     }
 
     @Test
@@ -107,6 +133,8 @@ class BackupLinesTest {
         BackupLines none = new BackupLines(ClusterState.EMPTY, NOW);
 
         assertThat(none.after("All is well.")).isEqualTo("All is well.");
-        assertThat(none.withTargets(none.withSummary(Fields.of("name", "clinic"))).map()).containsOnlyKeys("name");
+        assertThat(none.withTargets(none.withSummary(Fields.of("name", "clinic")))
+                        .map())
+                .containsOnlyKeys("name");
     }
 }

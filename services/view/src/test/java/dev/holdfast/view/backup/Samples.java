@@ -23,7 +23,8 @@ import java.util.List;
 /** Decisions about backups, on the days of 2026. */
 final class Samples {
 
-    static final BackupPolicy DAILY = new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
+    static final BackupPolicy DAILY =
+            new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
     static final long MIB = 1 << 20;
 
     private final List<Event> events = new ArrayList<>();
@@ -41,12 +42,33 @@ final class Samples {
     /** That of day 0 is the first. */
     static Backup backup(int day, long added) {
         return new Backup(
-                id(day), "vault", "b", null, day(day), day(day), 12, 1_024 * MIB, added, day == 0, Duration.ofSeconds(4), "restic", "");
+                id(day),
+                "vault",
+                "b",
+                null,
+                day(day),
+                day(day),
+                12,
+                1_024 * MIB,
+                added,
+                day == 0,
+                Duration.ofSeconds(4),
+                "restic",
+                "");
     }
 
     static Proof proof(Proof.Verdict verdict, int ofDay, int day, String detail) {
         return new Proof(
-                verdict, id(ofDay), "vault", "c", day(ofDay), day(day), 1_024 * MIB, Duration.ofSeconds(6), Duration.ofSeconds(1), detail);
+                verdict,
+                id(ofDay),
+                "vault",
+                "c",
+                day(ofDay),
+                day(day),
+                1_024 * MIB,
+                Duration.ofSeconds(6),
+                Duration.ofSeconds(1),
+                detail);
     }
 
     Samples add(int day, Event event) {
@@ -56,8 +78,18 @@ final class Samples {
     }
 
     Samples declared(String guest, int day, BackupPolicy policy) {
-        return add(day, new GuestEvent.GuestDeclared(guest, Guests.of(
-                guest, RestartPolicy.DEFAULT, Duration.ofSeconds(5), null, NodeRules.ANY, RequestedState.STARTED).backedUp(policy)));
+        return add(
+                day,
+                new GuestEvent.GuestDeclared(
+                        guest,
+                        Guests.of(
+                                        guest,
+                                        RestartPolicy.DEFAULT,
+                                        Duration.ofSeconds(5),
+                                        null,
+                                        NodeRules.ANY,
+                                        RequestedState.STARTED)
+                                .backedUp(policy)));
     }
 
     Samples made(String guest, int day) {
