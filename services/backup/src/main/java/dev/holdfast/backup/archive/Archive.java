@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -85,26 +86,29 @@ public final class Archive {
         this.repository = new Repository(target, guest, work);
     }
 
-    /** Backs the source up, which stays open. One at a time for a guest and a work folder. */
+    /** Backs the source up, which stays open. One at a time for a guest: it removes the locks of earlier ones. */
     public Backup make(ReadableSnapshot source, Job job, Progress progress) throws BackupException, InterruptedException {
         long began = System.nanoTime();
         String engine = Repository.engine();
         if (job.parent() == null) {
             new Catalogue(target, work).admit(guest);
         }
-        Set<String> present;
-        try (TargetStore store = TargetStore.of(target)) {
-            present = store.list(guest, "snapshots").keySet();
-        }
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        AtomicBoolean hasParent = new AtomicBoolean();
+        TargetStore.of(target).list(guest, "snapshots", (id, _) -> {
+            isFirst.set(false);
+            hasParent.compareAndSet(false, id.equals(job.parent()));
+        });
         // restic fails on a parent that was thinned out.
-        String parent = job.parent() != null && !job.thorough() && present.contains(job.parent()) ? job.parent() : null;
+        String parent = hasParent.get() && !job.thorough() ? job.parent() : null;
+        repository.removeSharedLocks();
         try {
             Making.Made made = new Making(repository, guest, source, job, progress).run(work.resolve("making").resolve(guest), parent);
             Repository.Summary summary = made.summary();
             return new Backup(
                     summary.id(), target.name(), job.node(), source.snapshot().snapshot(), job.dataAt(),
                     Instant.now().truncatedTo(ChronoUnit.MILLIS), made.description().files(), made.description().bytes(), summary.added(),
-                    present.isEmpty(), Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS), engine,
+                    isFirst.get(), Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS), engine,
                     summary.remarks());
         } catch (IOException unreadable) {
             endIfInterrupted();

@@ -2,6 +2,7 @@ package dev.holdfast.backup.archive;
 
 import dev.holdfast.backup.Progress;
 import dev.holdfast.replication.volume.ManifestFile.Counts;
+import dev.holdfast.replication.volume.ReadableSnapshot;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileVisitResult;
@@ -14,23 +15,27 @@ import java.nio.file.attribute.BasicFileAttributes;
 /** Counts plain files as restic does: a file with two names counts twice. Of the other names, folders and links count. */
 final class FileCount extends SimpleFileVisitor<Path> {
 
+    private final ReadableSnapshot source;
     private final Progress progress;
     private long names;
     private long files;
     private long bytes;
 
-    private FileCount(Progress progress) {
+    private FileCount(ReadableSnapshot source, Progress progress) {
+        this.source = source;
         this.progress = progress;
     }
 
-    static Counts of(Path folder, Progress progress) throws IOException {
-        FileCount count = new FileCount(progress);
-        Files.walkFileTree(folder, count);
+    /** It lets go of the folders at the next name when the source is taken away, because a failover waits to unmount them. */
+    static Counts of(ReadableSnapshot source, Progress progress) throws IOException {
+        FileCount count = new FileCount(source, progress);
+        Files.walkFileTree(source.folder(), count);
         return new Counts(count.names, count.files, count.bytes, count.files, count.bytes);
     }
 
     @Override
-    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
+        requireWanted();
         names++;
         return FileVisitResult.CONTINUE;
     }
@@ -40,9 +45,7 @@ final class FileCount extends SimpleFileVisitor<Path> {
         if (names == 0) {
             throw new NotDirectoryException(file.toString());
         }
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException();
-        }
+        requireWanted();
         if (!attributes.isOther()) {
             names++;
         }
@@ -52,5 +55,12 @@ final class FileCount extends SimpleFileVisitor<Path> {
             progress.at("counting", bytes, 0);
         }
         return FileVisitResult.CONTINUE;
+    }
+
+    private void requireWanted() throws IOException {
+        source.requireIntact();
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
     }
 }

@@ -67,7 +67,7 @@ final class Making {
         if (!Description.isName(name)) {
             throw new IOException("the name of the folder " + folder + " may have only letters, digits and . _ + -");
         }
-        Counts counts = parts ? ManifestFile.open(folder.resolve(Description.MANIFEST)).counts() : FileCount.of(folder, progress);
+        Counts counts = parts ? ManifestFile.open(folder.resolve(Description.MANIFEST)).counts() : FileCount.of(source, progress);
         source.requireIntact();
         Description description = new Description(
                 GuestSpecText.yaml(job.spec()), job.spec().command(), job.cluster(), job.clusterId(), job.nodeAddresses(), job.node(),
@@ -207,10 +207,11 @@ final class Making {
     }
 
     /** @return how many bytes an image of it takes */
-    private static long copy(InputStream device, long length, OutputStream to) throws IOException {
+    private long copy(InputStream device, long length, OutputStream to) throws IOException {
         byte[] block = new byte[SparseOutput.BLOCK];
         long data = 0;
         for (long at = 0; at < length; at += block.length) {
+            source.requireIntact();
             int wanted = (int) Math.min(block.length, length - at);
             int read = device.readNBytes(block, 0, wanted);
             if (read < wanted) {

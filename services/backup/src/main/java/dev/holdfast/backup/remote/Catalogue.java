@@ -44,15 +44,14 @@ public final class Catalogue {
      * @throws BackupException also if it is there and the password does not open it
      */
     public boolean create() throws BackupException, InterruptedException {
-        try (TargetStore store = TargetStore.of(target)) {
-            if (exists(store, NAME)) {
-                repository.snapshots();
-                return false;
-            }
-            if (!store.list(NAME, "keys").isEmpty()) {
-                throw new TargetTrouble(target)
-                        .of(Kind.DAMAGED, "has only a part of " + NAME + ". Move that folder away at the target, then repeat the command");
-            }
+        TargetStore store = TargetStore.of(target);
+        if (exists(store, NAME)) {
+            repository.snapshots();
+            return false;
+        }
+        if (!store.ids(NAME, "keys", _ -> true, 1).isEmpty()) {
+            throw new TargetTrouble(target)
+                    .of(Kind.DAMAGED, "has only a part of " + NAME + ". Move that folder away at the target, then repeat the command");
         }
         repository.init();
         return true;
@@ -60,9 +59,8 @@ public final class Catalogue {
 
     /** Whether the target has one, whatever its password. */
     public boolean exists() throws BackupException, InterruptedException {
-        try (TargetStore store = TargetStore.of(target)) {
-            return exists(store, NAME);
-        }
+        TargetStore store = TargetStore.of(target);
+        return exists(store, NAME);
     }
 
     /** In alphabetical order. */
@@ -78,7 +76,7 @@ public final class Catalogue {
 
     /** Makes the guest's repository and names it here, unless it is named here already: a lost one is never made anew. */
     public void admit(String guest) throws BackupException, InterruptedException {
-        if (!guests().contains(guest)) {
+        if (!repository.hasSnapshot(guest, TAG)) {
             make(guest);
             byte[] text = (guest + "\n").getBytes(StandardCharsets.UTF_8);
             repository.backupStream(TAG, List.of("--host", guest, "--tag", TAG), text.length, out -> out.write(text), Progress.NONE);
@@ -105,23 +103,19 @@ public final class Catalogue {
 
     private boolean make(String guest) throws BackupException, InterruptedException {
         Repository own = new Repository(target, guest, work);
-        try (TargetStore store = TargetStore.of(target)) {
-            boolean isMissing = !exists(store, guest);
-            if (isMissing) {
-                store.makeFolders(guest);
-                List<String> keys = store.list(NAME, "keys").keySet().stream()
-                        .filter(name -> name.matches("[0-9a-f]{64}"))
-                        .limit(MOST_KEYS)
-                        .toList();
-                for (String key : keys) {
-                    copy(store, "keys/" + key, guest);
-                }
-                // Last, because with it the repository exists.
-                copy(store, "config", guest);
+        TargetStore store = TargetStore.of(target);
+        boolean isMissing = !exists(store, guest);
+        if (isMissing) {
+            store.makeFolders(guest);
+            for (String key : store.ids(NAME, "keys", TargetStore.IS_ID, MOST_KEYS)) {
+                copy(store, "keys/" + key, guest);
             }
-            own.snapshots();
-            return isMissing;
+            // Last, because with it the repository exists.
+            copy(store, "config", guest);
         }
+        // Fails unless the repository opens.
+        own.hasSnapshot(guest, TAG);
+        return isMissing;
     }
 
     private void copy(TargetStore store, String file, String guest) throws BackupException, InterruptedException {

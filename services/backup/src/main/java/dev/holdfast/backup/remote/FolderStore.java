@@ -2,7 +2,6 @@ package dev.holdfast.backup.remote;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.core.backup.BackupFailure.Kind;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,9 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /** A target that is a folder of this machine. */
@@ -42,11 +40,11 @@ final class FolderStore implements TargetStore {
     }
 
     @Override
-    public Map<String, Long> list(String repository, String type) throws BackupException {
+    public void list(String repository, String type, ObjLongConsumer<String> each) throws BackupException {
         try (Stream<Path> files = Files.find(folder.resolve(repository).resolve(type), 2, (_, file) -> file.isRegularFile())) {
-            return files.map(Path::toFile).collect(Collectors.toMap(File::getName, File::length, Long::sum));
+            files.map(Path::toFile).forEach(file -> each.accept(file.getName(), file.length()));
         } catch (NoSuchFileException missing) {
-            return Map.of();
+            // No repository, no files.
         } catch (IOException unreadable) {
             throw unusable(unreadable);
         } catch (UncheckedIOException unreadable) {
@@ -85,8 +83,12 @@ final class FolderStore implements TargetStore {
     }
 
     @Override
-    public void close() {
-        // Nothing is held open.
+    public void deleteLock(String repository, String id) throws BackupException {
+        try {
+            Files.deleteIfExists(folder.resolve(repository).resolve("locks").resolve(id));
+        } catch (IOException unwritable) {
+            throw unusable(unwritable);
+        }
     }
 
     private BackupException unusable(IOException cause) {

@@ -1,162 +1,186 @@
 package dev.holdfast.backup.remote;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.backup.remote.HttpRequests.Request;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.ObjLongConsumer;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /** A target behind restic's REST protocol. As restic is run, it uses no proxy. */
 final class ServerStore implements TargetStore {
 
+    private record Answer(String method, int status, byte[] body) {}
+
     private static final Duration SMALL_REQUEST = Duration.ofSeconds(30);
-    private static final int MOST_LIST_BYTES = 32 << 20;
-    private static final String WITH_SIZES = "application/vnd.x.restic.rest.v2";
+    /** Some 2.8 million files, which hold 45 TB. */
+    private static final int MOST_LIST_BYTES = 256 << 20;
+
+    private static final byte[] NOTHING = {};
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(1024).maxNameLength(1024).build())
+            .build();
 
     private final Target target;
-    private final TargetAddress address;
     private final TargetTrouble trouble;
-    private final HttpClient client;
+    private final HttpRequests server;
 
     ServerStore(Target target, TargetAddress address) throws BackupException {
         this.target = target;
-        this.address = address;
         this.trouble = new TargetTrouble(target);
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY);
         try {
-            client = (target.certificate() == null ? builder : builder.sslContext(Certificates.trusting(target.certificate()))).build();
+            server = new HttpRequests(address, address.place().startsWith("https:") ? trust(target).getSocketFactory() : null);
         } catch (GeneralSecurityException | IOException unusable) {
             throw trouble.badCertificate();
         }
     }
 
-    @Override
-    public Optional<byte[]> read(String path) throws BackupException, InterruptedException {
-        HttpResponse<byte[]> answer = askBriefly("GET", path, new byte[0]);
-        return answer.statusCode() == 404 ? Optional.empty() : Optional.of(accepted(answer));
+    private static SSLContext trust(Target target) throws GeneralSecurityException, IOException {
+        return target.certificate() == null ? SSLContext.getDefault() : Certificates.trusting(target.certificate());
     }
 
     @Override
-    public Map<String, Long> list(String repository, String type) throws BackupException, InterruptedException {
-        HttpRequest.Builder request = request(repository + "/" + type + "/").header("Accept", WITH_SIZES);
-        HttpResponse<byte[]> answer = ask(request, MOST_LIST_BYTES, target.options().silence());
-        Map<String, Long> sizes = new HashMap<>();
-        try {
-            if (answer.statusCode() != 404) {
-                new ObjectMapper()
-                        .readTree(accepted(answer))
-                        .forEach(file -> sizes.put(file.path("name").asText(), file.path("size").asLong()));
+    public Optional<byte[]> read(String path) throws BackupException, InterruptedException {
+        Answer answer = askBriefly("GET", path, NOTHING);
+        return answer.status() == 404 ? Optional.empty() : Optional.of(accepted(answer));
+    }
+
+    @Override
+    public void list(String repository, String type, ObjLongConsumer<String> each) throws BackupException, InterruptedException {
+        ask(new Request("GET", repository + "/" + type + "/", NOTHING, MOST_LIST_BYTES, target.options().silence()), answer -> {
+            if (answer.status() != 404) {
+                accepted(new Answer("GET", answer.status(), NOTHING));
+                readList(answer, each);
             }
-            return sizes;
-        } catch (IOException notJson) {
-            throw trouble.unreachable("it does not answer as a server for restic does");
+            return null;
+        });
+    }
+
+    private void readList(InputStream list, ObjLongConsumer<String> each) throws IOException, BackupException {
+        try (JsonParser json = JSON.createParser(list)) {
+            JsonToken first = json.nextToken();
+            if (first == null || first == JsonToken.VALUE_NULL) {
+                return;
+            }
+            while (first == JsonToken.START_ARRAY && json.nextToken() == JsonToken.START_OBJECT) {
+                String name = "";
+                long size = 0;
+                for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+                    json.nextToken();
+                    name = field.equals("name") ? json.getValueAsString("") : name;
+                    size = field.equals("size") ? json.getValueAsLong() : size;
+                    json.skipChildren();
+                }
+                each.accept(name, size);
+            }
+            if (json.currentToken() != JsonToken.END_ARRAY) {
+                throw notForRestic();
+            }
+        } catch (JsonProcessingException notJson) {
+            throw notForRestic();
         }
+    }
+
+    private BackupException notForRestic() {
+        return trouble.unreachable("it does not answer as a server for restic does");
     }
 
     @Override
     public void makeFolders(String repository) throws BackupException, InterruptedException {
-        accepted(askBriefly("POST", repository + "/?create=true", new byte[0]));
+        accepted(askBriefly("POST", repository + "/?create=true", NOTHING));
     }
 
     @Override
     public void add(String path, byte[] content) throws BackupException, InterruptedException {
         if (read(path).isEmpty()) {
-            HttpResponse<byte[]> answer = askBriefly("POST", path, content);
+            Answer answer = askBriefly("POST", path, content);
             // The server refuses to overwrite what another node has added meanwhile.
-            if (answer.statusCode() != 403 || read(path).isEmpty()) {
+            if (answer.status() != 403 || read(path).isEmpty()) {
                 accepted(answer);
             }
         }
     }
 
+    @Override
+    public void deleteLock(String repository, String id) throws BackupException, InterruptedException {
+        Answer answer = askBriefly("DELETE", repository + "/locks/" + id, NOTHING);
+        if (answer.status() != 404) {
+            accepted(answer);
+        }
+    }
+
     /** Asks to delete a snapshot that cannot exist. An append-only server refuses before it looks for the file. */
     boolean refusesDeletion() throws BackupException, InterruptedException {
-        HttpResponse<byte[]> answer = askBriefly("DELETE", Catalogue.NAME + "/snapshots/" + "0".repeat(64), new byte[0]);
-        if (answer.statusCode() == 403) {
+        Answer answer = askBriefly("DELETE", Catalogue.NAME + "/snapshots/" + "0".repeat(64), NOTHING);
+        if (answer.status() == 403) {
             return true;
         }
-        if (answer.statusCode() != 404) {
+        if (answer.status() != 404) {
             accepted(answer);
         }
         return false;
     }
 
-    @Override
-    public void close() {
-        client.shutdownNow();
-    }
-
-    private HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.place() + "/" + path));
-        address.basicLogin().ifPresent(login -> request.header("Authorization", "Basic " + login));
-        return request;
-    }
-
-    private HttpResponse<byte[]> askBriefly(String method, String path, byte[] body) throws BackupException, InterruptedException {
+    private Answer askBriefly(String method, String path, byte[] body) throws BackupException, InterruptedException {
         Duration limit = Collections.min(List.of(SMALL_REQUEST, target.options().silence()));
-        return ask(request(path).method(method, HttpRequest.BodyPublishers.ofByteArray(body)), MOST_BYTES, limit);
+        return ask(
+                new Request(method, path, body, MOST_BYTES, limit),
+                answer -> new Answer(method, answer.status(), answer.status() == 200 ? answer.readAllBytes() : NOTHING));
     }
 
-    /** The limit is on the whole exchange: a request's own timeout ends when the headers have come. */
-    private HttpResponse<byte[]> ask(HttpRequest.Builder request, int mostBytes, Duration limit)
-            throws BackupException, InterruptedException {
-        Future<HttpResponse<byte[]>> answer =
-                client.sendAsync(request.build(), HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), mostBytes));
+    private <T> T ask(Request request, HttpRequests.Reader<T> reader) throws BackupException, InterruptedException {
         try {
-            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException silent) {
-            throw trouble.silent(limit);
-        } catch (ExecutionException failed) {
-            throw explained(failed.getCause());
-        } finally {
-            answer.cancel(true);
+            return server.ask(request, reader);
+        } catch (SocketTimeoutException silent) {
+            throw trouble.silent(request.limit());
+        } catch (UnknownHostException unknown) {
+            throw trouble.unreachable("its name is unknown");
+        } catch (IOException failed) {
+            throw explained(failed);
         }
     }
 
-    private byte[] accepted(HttpResponse<byte[]> answer) throws BackupException {
-        int status = answer.statusCode();
+    private byte[] accepted(Answer answer) throws BackupException {
+        int status = answer.status();
         return switch (status) {
             case 200, 204 -> answer.body();
             case 401, 403 -> throw trouble.loginRefused();
             case 507 -> throw trouble.full();
             default ->
-                throw status == 500 && answer.request().method().equals("POST")
+                throw status == 500 && answer.method().equals("POST")
                         ? trouble.cannotStore()
                         : trouble.unreachable("it answers HTTP " + status + (status == 400 ? ", perhaps it expects https" : ""));
         };
     }
 
-    private BackupException explained(Throwable failure) {
+    private BackupException explained(IOException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
                 return trouble.badCertificate();
             }
-            if (cause instanceof UnresolvedAddressException) {
-                return trouble.unreachable("its name is unknown");
-            }
         }
-        String detail = target.scrubbed(Objects.requireNonNullElse(failure.getMessage(), "the connection failed"));
-        if (failure instanceof ConnectException && (failure.getMessage() == null || detail.contains("refused"))) {
+        String message = Objects.requireNonNullElse(failure.getMessage(), "the connection failed");
+        if (failure instanceof ConnectException && message.contains("refused")) {
             return trouble.refused();
         }
+        String detail = target.scrubbed(message);
         return trouble.unreachable(failure instanceof SSLException ? "TLS failed, perhaps it expects http: " + detail : detail);
     }
 }

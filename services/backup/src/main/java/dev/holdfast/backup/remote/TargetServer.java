@@ -15,16 +15,15 @@ public final class TargetServer {
 
     /** Whether it refuses to delete, and how much room it has. Changes nothing, and starts no restic. */
     public static TargetFacts facts(Target target) throws BackupException, InterruptedException {
-        try (TargetStore store = TargetStore.of(target)) {
-            return switch (store) {
-                case FolderStore folder -> new TargetFacts(false, folder.freeBytes(), Instant.now());
-                case ServerStore server -> {
-                    // Reading comes first: a login that may do nothing at all is refused deletion too.
-                    byte[] note = server.read("_space/config").orElse(new byte[0]);
-                    yield withRoom(server.refusesDeletion(), note);
-                }
-            };
-        }
+        TargetStore store = TargetStore.of(target);
+        return switch (store) {
+            case FolderStore folder -> new TargetFacts(false, folder.freeBytes(), Instant.now());
+            case ServerStore server -> {
+                // Reading comes first: a login that may do nothing at all is refused deletion too.
+                byte[] note = server.read("_space/config").orElse(new byte[0]);
+                yield withRoom(server.refusesDeletion(), note);
+            }
+        };
     }
 
     private static TargetFacts withRoom(boolean refusesDeletion, byte[] note) {

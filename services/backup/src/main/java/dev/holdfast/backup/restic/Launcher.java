@@ -28,8 +28,12 @@ import java.util.stream.Stream;
 /** Starts restic for one repository: secrets in files, a clean environment, and bound to the life of this program. */
 final class Launcher {
 
+    private record Version(long modified, String text) {}
+
     private static final ParentBound BOUND = ParentBound.detect();
-    private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>();
+    private static final Map<Path, Version> VERSIONS = new ConcurrentHashMap<>();
+    /** restic would inherit the node's protection from the kernel's killer. */
+    private static final String DIE_FIRST = "{ echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null; exec \"$@\"";
 
     private final Target target;
     private final Path program;
@@ -47,13 +51,14 @@ final class Launcher {
         }
     }
 
-    /** As {@code restic 0.14.0}. It is asked once. */
+    /** As {@code restic 0.14.0}. It is asked once, and again after an update. */
     static String version(RunOptions options) throws BackupException, InterruptedException {
         Path program = program(options);
-        if (!VERSIONS.containsKey(program)) {
-            VERSIONS.put(program, askVersion(program));
+        long modified = program.toFile().lastModified();
+        if (!VERSIONS.containsKey(program) || VERSIONS.get(program).modified() != modified) {
+            VERSIONS.put(program, new Version(modified, askVersion(program)));
         }
-        return VERSIONS.get(program);
+        return VERSIONS.get(program).text();
     }
 
     /** @param directory null if it does not matter */
@@ -81,6 +86,7 @@ final class Launcher {
     private List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>();
         if (target.options().background()) {
+            command.addAll(List.of("/bin/sh", "-c", DIE_FIRST, "sh"));
             find("nice").ifPresent(nice -> command.addAll(List.of(nice.toString(), "-n", "10")));
             // The lowest level of the normal class: in the idle class a busy guest could keep a backup from ever ending.
             find("ionice").ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));

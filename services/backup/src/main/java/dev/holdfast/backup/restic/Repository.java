@@ -19,8 +19,8 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -45,9 +45,14 @@ public final class Repository {
     private static final Pattern NAME = Pattern.compile("\\w[\\w.-]*");
     /** The list of snapshots is one line; this is enough for some 100,000. */
     private static final int MOST_LINE_BYTES = 64 << 20;
+    /** For what a node reads in its own process. */
+    private static final int MOST_SHORT_LINE_BYTES = 64 * 1024;
+
+    private static final int MOST_INDEX_FILES = 100_000;
 
     private final Target target;
     private final String name;
+    private final WorkFolder work;
     private final Restic restic;
 
     /**
@@ -61,7 +66,8 @@ public final class Repository {
         }
         this.target = target;
         this.name = name;
-        this.restic = new Restic(target, name, new WorkFolder(work));
+        this.work = new WorkFolder(work);
+        this.restic = new Restic(target, name, this.work);
     }
 
     /** As {@code restic 0.14.0}. */
@@ -91,6 +97,19 @@ public final class Repository {
         } catch (IOException unreadable) {
             throw new TargetTrouble(target).damaged(name, "its list of snapshots is malformed or larger than 64 MiB");
         }
+    }
+
+    /** Whether a snapshot has that host and that tag. It reads only the start of restic's answer. */
+    public boolean hasSnapshot(String host, String tag) throws BackupException, InterruptedException {
+        AtomicBoolean found = new AtomicBoolean();
+        List<String> arguments = List.of("snapshots", "--json", "--host=" + host, "--tag=" + tag);
+        restic.call(Call.of(arguments, new Lines(2, start -> found.compareAndSet(false, start.equals("[{")))));
+        return found.get();
+    }
+
+    /** Removes the locks that backups have left, on whatever host. Only who knows that no other backup runs may call this. */
+    public void removeSharedLocks() throws BackupException, InterruptedException {
+        SharedLocks.remove(target, name, work);
     }
 
     /** Runs {@code restic backup} with these flags and paths in that directory. The caller compares the counts. */
@@ -143,50 +162,51 @@ public final class Repository {
 
     /** Without a lock, thinning may move data while it is read. That looks like damage, but it replaces the index too. */
     private void read(Call call) throws BackupException, InterruptedException {
-        try (TargetStore store = TargetStore.of(target)) {
-            Set<String> index = store.list(name, "index").keySet();
-            try {
-                restic.call(call);
-            } catch (BackupException failed) {
-                if (failed.kind() == Kind.DAMAGED && !store.list(name, "index").keySet().containsAll(index)) {
-                    throw new TargetTrouble(target).of(Kind.OTHER, "was thinned out while " + name + " was read. Try again");
-                }
-                throw failed;
+        TargetStore store = TargetStore.of(target);
+        Set<String> index = index(store);
+        try {
+            restic.call(call);
+        } catch (BackupException failed) {
+            if (failed.kind() == Kind.DAMAGED && !index(store).containsAll(index)) {
+                throw new TargetTrouble(target).of(Kind.OTHER, "was thinned out while " + name + " was read. Try again");
             }
+            throw failed;
         }
+    }
+
+    private Set<String> index(TargetStore store) throws BackupException, InterruptedException {
+        return store.ids(name, "index", _ -> true, MOST_INDEX_FILES);
     }
 
     /** Before 0.17, restic's summary has a short id and the added bytes before compression. The target's lists have what is missing. */
     private Summary backup(Path directory, List<String> arguments, Feed feed, BackupOutput output)
             throws BackupException, InterruptedException {
         boolean isOld = Launcher.version(target.options()).matches("restic 0\\.1[0-6]\\..*");
-        try (TargetStore store = isOld ? TargetStore.of(target) : null) {
-            Set<String> before = isOld ? store.list(name, "data").keySet() : Set.of();
-            List<String> all = joined(List.of("backup", "--json"), arguments);
-            List<String> remarks = restic.call(new Call(all, directory, feed, new Lines(MOST_LINE_BYTES, output), output::count, _ -> {}));
-            JsonNode summary = output.summary().filter(found -> found.hasNonNull("snapshot_id")).orElseThrow(this::noSnapshot);
-            String id = summary.path("snapshot_id").asText();
-            return new Summary(
-                    isOld ? wholeId(store, id) : id,
-                    summary.path("total_files_processed").asLong(),
-                    summary.path("total_bytes_processed").asLong(),
-                    isOld ? addedSince(store, before) : summary.path("data_added_packed").asLong(),
-                    String.join("\n", remarks));
-        }
+        TargetStore store = isOld ? TargetStore.of(target) : null;
+        long before = isOld ? dataBytes(store) : 0;
+        List<String> all = joined(List.of("backup", "--json"), arguments);
+        Lines lines = new Lines(MOST_SHORT_LINE_BYTES, output);
+        List<String> remarks = restic.call(new Call(all, directory, feed, lines, output::count, _ -> {}));
+        JsonNode summary = output.summary().filter(found -> found.hasNonNull("snapshot_id")).orElseThrow(this::noSnapshot);
+        String id = summary.path("snapshot_id").asText();
+        return new Summary(
+                isOld ? wholeId(store, id) : id,
+                summary.path("total_files_processed").asLong(),
+                summary.path("total_bytes_processed").asLong(),
+                isOld ? Math.max(0, dataBytes(store) - before) : summary.path("data_added_packed").asLong(),
+                String.join("\n", remarks));
     }
 
     private String wholeId(TargetStore store, String start) throws BackupException, InterruptedException {
-        return store.list(name, "snapshots").keySet().stream()
-                .filter(id -> id.startsWith(start) && id.matches("[0-9a-f]{64}"))
+        return store.ids(name, "snapshots", TargetStore.IS_ID.and(id -> id.startsWith(start)), 1).stream()
                 .findFirst()
                 .orElseThrow(this::noSnapshot);
     }
 
-    private long addedSince(TargetStore store, Set<String> before) throws BackupException, InterruptedException {
-        return store.list(name, "data").entrySet().stream()
-                .filter(file -> !before.contains(file.getKey()))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
+    private long dataBytes(TargetStore store) throws BackupException, InterruptedException {
+        AtomicLong bytes = new AtomicLong();
+        store.list(name, "data", (_, size) -> bytes.addAndGet(size));
+        return bytes.get();
     }
 
     private BackupException noSnapshot() {

@@ -38,7 +38,7 @@ final class Run {
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     private static final Duration AFTER_KILL = Duration.ofSeconds(2);
-    private static final int MOST_REMARK_BYTES = 256 * 1024;
+    private static final int MOST_REMARK_BYTES = 64 * 1024;
 
     private final Process process;
     private final Call call;

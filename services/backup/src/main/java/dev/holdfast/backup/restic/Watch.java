@@ -27,14 +27,16 @@ final class Watch {
     /** More than a waiting restic moves to refresh its lock and to keep its connections open. */
     static final long LEAST_BYTES = 64 * 1024;
 
-    private static final Pattern RETRY = Pattern.compile("(\\w+\\(.*?\\)) (returned error, retrying|operation successful)");
+    private static final Pattern RETRY = Pattern.compile("\\b(\\w++\\(.*?\\)) (returned error, retrying|operation successful)");
     /** restic waits at most 90 s between two tries. A later failure is that of a new request. */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
 
     private static final int MOST_REQUESTS = 1000;
 
     private final RunOptions options;
-    private final Map<String, Failures> failing = new HashMap<>();
+    /** By the hash of the request, whose text may be long. */
+    private final Map<Integer, Failures> failing = new HashMap<>();
+
     private Duration progressAt = Duration.ZERO;
     private long bytesAtProgress;
     private long countAtProgress;
@@ -51,10 +53,10 @@ final class Watch {
             return;
         }
         failing.values().removeIf(failures -> now.minus(failures.last()).compareTo(LONGEST_PAUSE) > 0);
-        Failures before = failing.remove(retry.group(1));
+        Failures before = failing.remove(retry.group(1).hashCode());
         if (retry.group(2).startsWith("returned") && failing.size() < MOST_REQUESTS) {
             Duration first = before == null ? now : before.first();
-            failing.put(retry.group(1), new Failures(first, now));
+            failing.put(retry.group(1).hashCode(), new Failures(first, now));
             retriedTooLong |= now.minus(first).compareTo(options.retries()) >= 0;
         }
     }

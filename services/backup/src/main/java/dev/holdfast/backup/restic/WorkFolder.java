@@ -2,6 +2,7 @@ package dev.holdfast.backup.restic;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +33,7 @@ public record WorkFolder(Path root) {
     /** Deletes a folder with all that is in it, as far as it can. Follows no link. */
     public static void delete(Path path) {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            children(path).forEach(WorkFolder::delete);
+            forEachChild(path, WorkFolder::delete);
         }
         path.toFile().delete();
     }
@@ -68,9 +71,21 @@ public record WorkFolder(Path root) {
     }
 
     private static long size(Path path) {
-        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-                ? children(path).stream().mapToLong(WorkFolder::size).sum()
-                : path.toFile().length();
+        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            return path.toFile().length();
+        }
+        AtomicLong bytes = new AtomicLong();
+        forEachChild(path, child -> bytes.addAndGet(size(child)));
+        return bytes.get();
+    }
+
+    /** One at a time: a cache has as many files as the target says. */
+    private static void forEachChild(Path folder, Consumer<Path> each) {
+        try (Stream<Path> children = Files.list(folder)) {
+            children.forEach(each);
+        } catch (IOException | UncheckedIOException gone) {
+            // What cannot be listed is neither counted nor deleted.
+        }
     }
 
     private static List<Path> children(Path folder) {

@@ -33,12 +33,13 @@ class ResticProcessTest {
         List<String> seen = new ArrayList<>();
 
         repository("""
-                echo "$@"; env
+                echo "$@"; env; echo "oom $(cat /proc/$$/oom_score_adj)"
                 stat -c 'mode %a' "$RESTIC_PASSWORD_FILE" "$RESTIC_REPOSITORY_FILE" "$TMPDIR"
                 grep -q LEAK-key "$RESTIC_PASSWORD_FILE" && echo "nice $(( $(nice) - $(cut -d" " -f19 /proc/$PPID/stat) ))"
                 """, Duration.ofMinutes(1)).run(List.of("ls"), seen::add);
 
         assertThat(seen).containsSequence("mode 600", "mode 600", "mode 700").contains("GOMAXPROCS=1", "ls --no-lock --no-cache");
+        assertThat(seen).contains("oom 1000");
         assertThat(seen).noneMatch(line -> line.contains("LEAK") || line.startsWith("HOME="));
         assertThat(seen.getLast()).matches("nice [1-9][0-9]?");
         assertThat(temp.resolve("work")).isEmptyDirectory();

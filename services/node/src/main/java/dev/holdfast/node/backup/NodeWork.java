@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.backup.BackupFailure;
+import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
@@ -22,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's part of an order: it holds the replica, starts the worker, and tells a proof when to give way. */
+/** The node's part of an order: it backs a replica up, or starts the worker for a proof and tells it when to give way. */
 final class NodeWork implements Work {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeWork.class);
@@ -71,7 +71,7 @@ final class NodeWork implements Work {
         };
     }
 
-    private BackupReport make(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
+    private BackupReport make(Assignment assignment, Consumer<BackupProgress> progress) throws InterruptedException {
         progress.accept(new BackupProgress("opening the replica", 0, 0));
         ReadableSnapshot replica;
         try {
@@ -80,13 +80,17 @@ final class NodeWork implements Work {
             return unreadable(assignment, unreadable);
         }
         try {
-            WorkerLine last = WorkerProcess.run(job(assignment, making(assignment, replica), null), progress, Optional::empty);
-            try {
-                replica.requireIntact();
-            } catch (IOException takenAway) {
-                return unreadable(assignment, takenAway);
-            }
-            return last.report(assignment);
+            BackupReport report = new BackupMaker(config, folder, nodeAddresses()).make(assignment, replica, progress);
+            replica.requireIntact();
+            return report;
+        } catch (IOException takenAway) {
+            return unreadable(assignment, takenAway);
+        } catch (LinkageError missing) {
+            // A supervisor of an older release starts the node with the jars that it knew.
+            return assignment.failed(
+                    BackupFailure.Kind.NOT_SET_UP,
+                    "Node " + config.node() + " cannot load the code for backups (" + missing.getClass().getSimpleName()
+                            + "), probably after an update. Restart the node: systemctl restart holdfast@" + config.node());
         } finally {
             release(assignment, replica);
         }
@@ -128,15 +132,6 @@ final class NodeWork implements Work {
         }
     }
 
-    private WorkerJob.Make making(Assignment assignment, ReadableSnapshot replica) {
-        return new WorkerJob.Make(
-                config.cluster().name(),
-                config.cluster().clusterId(),
-                nodeAddresses(),
-                assignment.dataAt(replica.snapshot().snapshot(), Instant.now()),
-                WorkerJob.Replica.of(replica));
-    }
-
     /** The log knows of nodes that were added or moved since this one started. */
     private Map<String, String> nodeAddresses() {
         ClusterConfig cluster = config.cluster();
@@ -156,7 +151,7 @@ final class NodeWork implements Work {
         try (LeaseMargin margin = margins.apply(lease())) {
             YieldRule rule = new YieldRule(config.node(), log.guests().values());
             return WorkerProcess.run(
-                            job(assignment, null, proving()),
+                            job(WorkerJob.Spec.of(assignment.spec()), assignment.order()),
                             progress,
                             () -> rule.reason(log.guests().values(), isStopping(), margin.left(), lease()))
                     .report(assignment);
@@ -168,11 +163,6 @@ final class NodeWork implements Work {
         }
     }
 
-    private WorkerJob.Prove proving() {
-        long reserved = SpareMemory.reserved(config.node(), log.guests().values());
-        return new WorkerJob.Prove(reserved, facts.holdfastLib().toAbsolutePath().toString(), facts.allowedPrograms());
-    }
-
     private Duration lease() {
         return log.cluster().map(ClusterView::settings).map(ClusterSettings::timing).orElse(Timing.DEFAULT).lease();
     }
@@ -182,9 +172,10 @@ final class NodeWork implements Work {
         return own != null && own.shutdown() != null || stopping.getAsBoolean();
     }
 
-    private WorkerJob job(Assignment assignment, WorkerJob.Make make, WorkerJob.Prove prove) {
-        WorkerJob.Spec spec = WorkerJob.Spec.of(assignment.spec());
-        return new WorkerJob(folder.root().toString(), config.node(), spec, assignment.order(), make, prove);
+    private WorkerJob job(WorkerJob.Spec spec, BackupOrder order) {
+        long reserved = SpareMemory.reserved(config.node(), log.guests().values());
+        WorkerJob.Prove prove = new WorkerJob.Prove(reserved, facts.holdfastLib().toAbsolutePath().toString(), facts.allowedPrograms());
+        return new WorkerJob(folder.root().toString(), config.node(), spec, order, prove);
     }
 
     /** Ends and deletes what is left of proofs. It starts no process if nothing is. */
@@ -192,8 +183,7 @@ final class NodeWork implements Work {
         proofs.lock();
         try {
             if (hasEntries(WorkerJob.proofs(folder))) {
-                WorkerJob job = new WorkerJob(folder.root().toString(), config.node(), null, null, null, proving());
-                BackupFailure failure = WorkerProcess.run(job, _ -> {}, Optional::empty).failure();
+                BackupFailure failure = WorkerProcess.run(job(null, null), _ -> {}, Optional::empty).failure();
                 if (failure != null) {
                     LOG.warn("Cannot remove what is left of a proof: {}", failure.reason());
                 }

@@ -3,15 +3,11 @@ package dev.holdfast.node.backup;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.archive.Archive;
 import dev.holdfast.backup.proof.Prover;
-import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.backup.remote.TargetServer;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
-import dev.holdfast.core.backup.TargetFacts;
-import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.replication.volume.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,14 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
- * The process that carries out one order. The first line of its input is a {@link WorkerJob}, a further line is a reason for a proof to
+ * The process that carries out one proof. The first line of its input is a {@link WorkerJob}, a further line is a reason for it to
  * give way, and the end of its input cancels the work. It prints {@link WorkerLine}s. Running nodes use the name of this class.
  */
 public final class WorkerMain {
@@ -76,9 +70,7 @@ public final class WorkerMain {
         } catch (OutOfMemoryError full) {
             return failed("The volume has too many files: their names need more than " + WorkerProcess.HEAP_MIB + " MiB of memory.");
         } catch (RuntimeException | LinkageError | StackOverflowError unexpected) {
-            // Its message may hold a secret.
-            String where = Arrays.stream(unexpected.getStackTrace()).limit(3).map(String::valueOf).collect(Collectors.joining(", "));
-            return failed("Unexpected " + unexpected.getClass().getName() + " at " + where + ". Please report this bug.");
+            return failed(Bug.describe(unexpected));
         }
     }
 
@@ -87,9 +79,6 @@ public final class WorkerMain {
     }
 
     private WorkerLine work() throws BackupException, IOException, InterruptedException {
-        if (job.make() != null) {
-            return make(job.make());
-        }
         try (ProofHost host = new ProofHost(job.node(), folder, job.prove(), () -> Optional.ofNullable(reasonToYield))) {
             Prover prover = new Prover(WorkerJob.proofs(folder), host);
             prover.sweep();
@@ -97,28 +86,10 @@ public final class WorkerMain {
             if (order == null) {
                 return WorkerLine.SWEPT;
             }
+            Archive archive = new Archive(TargetFile.ofNode(folder, order.target()), job.spec().guest(), WorkerJob.resticWork(folder));
             return WorkerLine.proved(
-                    prover.prove(archive(target()), job.spec().parsed(), order.target(), order.backup(), order.thorough(), this::at));
+                    prover.prove(archive, job.spec().parsed(), order.target(), order.backup(), order.thorough(), this::at));
         }
-    }
-
-    private WorkerLine make(WorkerJob.Make make) throws BackupException, IOException, InterruptedException {
-        GuestSpec spec = job.spec().parsed();
-        Target target = target();
-        at("asking the target", 0, 0);
-        TargetFacts facts = TargetServer.facts(target);
-        BackupOrder order = job.order();
-        Archive.Job what = new Archive.Job(
-                spec, make.cluster(), make.clusterId(), make.nodeAddresses(), job.node(), make.dataAt(), order.backup(), order.thorough());
-        return WorkerLine.made(archive(target).make(make.replica().lent(), what, this::at), facts);
-    }
-
-    private Target target() throws BackupException {
-        return TargetFile.ofNode(folder, job.order().target());
-    }
-
-    private Archive archive(Target target) {
-        return new Archive(target, job.spec().guest(), folder.root().resolve("backup").resolve("work"));
     }
 
     private void at(String step, long done, long total) {

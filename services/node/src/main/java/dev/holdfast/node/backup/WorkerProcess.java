@@ -79,7 +79,7 @@ final class WorkerProcess {
         return WorkerLine.failed(
                 BackupFailure.Kind.OTHER,
                 node,
-                "The backup process on node " + node + " ended with code " + process.exitValue()
+                "The proof's process on node " + node + " ended with code " + process.exitValue()
                         + " and no result. Check whether the machine ran out of memory: journalctl -k");
     }
 

@@ -3,19 +3,15 @@ package dev.holdfast.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.Proof;
-import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.replication.volume.ReadableSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +29,6 @@ class WorkerProcessTest {
 
     @Test
     void jobsAndResultsArriveAsTheyWereSent() throws IOException {
-        Backup backup = new Backup("ab", "vault", "b", TestGuests.REPLICA, AT, AT, 1, 2, 3, true, Duration.ofMillis(4), "restic", "");
-        WorkerLine made = WorkerLine.made(backup, new TargetFacts(true, null, null));
         WorkerLine proved = WorkerLine.proved(new Proof(Proof.Verdict.PROVEN, "ab", "vault", "b", AT, AT, 2, Duration.ZERO, null, "200"));
 
         String line = WorkerJson.line(job());
@@ -42,7 +36,6 @@ class WorkerProcessTest {
         assertThat(line).doesNotContain("\n");
         assertThat(WorkerJson.read(line, WorkerJob.class)).isEqualTo(job());
         assertThat(job().spec().parsed()).isEqualTo(SPEC);
-        assertThat(WorkerJson.read(WorkerJson.line(made), WorkerLine.class)).isEqualTo(made);
         assertThat(WorkerJson.read(WorkerJson.line(proved), WorkerLine.class)).isEqualTo(proved);
     }
 
@@ -87,14 +80,11 @@ class WorkerProcessTest {
     }
 
     private WorkerJob job() {
-        WorkerJob.Replica replica =
-                new WorkerJob.Replica(TestGuests.REPLICA, 9, null, ReadableSnapshot.Layout.FILES, folder.toString(), Map.of("d", "/dev/d"));
         return new WorkerJob(
                 folder.resolve("b").toString(),
                 "b",
                 WorkerJob.Spec.of(SPEC),
-                TestGuests.order(7, BackupOrder.Kind.MAKE, null),
-                new WorkerJob.Make("clinic", "id", Map.of("a", "127.0.0.1"), AT, replica),
-                null);
+                TestGuests.order(7, BackupOrder.Kind.PROVE, null),
+                new WorkerJob.Prove(0, "/usr/share", null));
     }
 }

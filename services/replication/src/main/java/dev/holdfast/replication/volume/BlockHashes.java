@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The SHA-256 of every block of a file, in order. A hole, a block of zeros that is neither stored nor sent, has no hash and
@@ -96,7 +97,7 @@ final class BlockHashes {
         return isHole(holding(block), offset(block));
     }
 
-    private static boolean isHole(byte[] bytes, int offset) {
+    static boolean isHole(byte[] bytes, int offset) {
         return bytes == HOLES || Arrays.equals(bytes, offset, offset + Blocks.HASH, HOLES, 0, Blocks.HASH);
     }
 
@@ -221,6 +222,12 @@ final class BlockHashes {
      */
     static BlockHashes readData(DataInput in, int count) throws IOException {
         Builder hashes = new Builder(count);
+        readData(in, count, (hash, block) -> hashes.set(block, hash));
+        return hashes.build();
+    }
+
+    /** The same, but it keeps nothing: each hash is handed on with its block, in one and the same array. */
+    static void readData(DataInput in, int count, ObjIntConsumer<byte[]> each) throws IOException {
         byte[] hash = new byte[Blocks.HASH];
         int end = 0;
         for (int stretches = in.readInt(); stretches > 0; stretches--) {
@@ -233,10 +240,9 @@ final class BlockHashes {
             end = first + length;
             for (int block = first; block < end; block++) {
                 in.readFully(hash);
-                hashes.set(block, hash);
+                each.accept(hash, block);
             }
         }
-        return hashes.build();
     }
 
     @Override

@@ -82,6 +82,10 @@ public final class ManifestFile {
 
     /** Parents before children, the volume itself first. Each path is valid by itself; how they fit together is not checked. */
     void forEach(Visitor visitor) throws IOException {
+        forEach(visitor, ManifestFormat::hashes);
+    }
+
+    private void forEach(Visitor visitor, ManifestFormat.HashReader hashes) throws IOException {
         try (InputStream bytes = Files.newInputStream(file);
                 DataInputStream in = new DataInputStream(new BufferedInputStream(bytes, Blocks.BLOCK))) {
             Form form = ManifestFormat.head(in).form();
@@ -90,7 +94,7 @@ public final class ManifestFile {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException();
                 }
-                visitor.visit(checked(ManifestFormat.next(form, in), i == 0));
+                visitor.visit(checked(ManifestFormat.next(form, in, hashes), i == 0));
             }
         } catch (EOFException | IllegalArgumentException | ArithmeticException wrong) {
             throw new InvalidManifest("manifest: " + wrong);
@@ -119,27 +123,49 @@ public final class ManifestFile {
     /** By what the manifest says, not by what lies beside it. */
     public Counts counts() throws IOException {
         Counter counter = new Counter();
-        forEach(counter);
+        forEach(counter, counter);
         return new Counts(counter.names, counter.files, counter.bytes, counter.parts + 1, counter.partBytes + Files.size(file));
     }
 
-    private static final class Counter implements Visitor {
+    /** Keeps no hashes: those of a disk image of 100 GB take 50 MB. */
+    private static final class Counter implements Visitor, ManifestFormat.HashReader {
         private long names;
         private long files;
         private long bytes;
         private long parts;
         private long partBytes;
+        private int lastPart;
 
         @Override
         public void visit(Entry entry) {
             names++;
-            if (entry instanceof RegularFile regular) {
-                files++;
-                bytes += regular.dataBytes();
-                for (int part = regular.nextPart(0); part >= 0; part = regular.nextPart(part + 1)) {
-                    parts++;
-                    partBytes += Blocks.partLength(regular.size(), part);
+        }
+
+        @Override
+        public BlockHashes read(Form form, DataInputStream in, long size) throws IOException {
+            files++;
+            lastPart = -1;
+            if (form == Form.PLAIN) {
+                byte[] hash = new byte[Blocks.HASH];
+                for (int block = 0; block < Blocks.count(size); block++) {
+                    in.readFully(hash);
+                    count(size, block, hash);
                 }
+            } else {
+                BlockHashes.readData(in, Blocks.count(size), (hash, block) -> count(size, block, hash));
+            }
+            return BlockHashes.NONE;
+        }
+
+        private void count(long size, int block, byte[] hash) {
+            if (BlockHashes.isHole(hash, 0)) {
+                return;
+            }
+            bytes += Blocks.length(size, block);
+            if (block / Blocks.PER_PART != lastPart) {
+                lastPart = block / Blocks.PER_PART;
+                parts++;
+                partBytes += Blocks.partLength(size, lastPart);
             }
         }
     }

@@ -214,20 +214,34 @@ final class ManifestFormat {
     }
 
     static Entry next(Form form, DataInputStream in) throws IOException {
-        return form == Form.PLAIN ? plainEntry(in) : entry(in);
+        return next(form, in, ManifestFormat::hashes);
     }
 
-    private static Entry plainEntry(DataInputStream in) throws IOException {
+    static Entry next(Form form, DataInputStream in, HashReader hashes) throws IOException {
+        return form == Form.PLAIN ? plainEntry(in, hashes) : entry(in, hashes);
+    }
+
+    /** Reads the hashes of a file of that size. */
+    interface HashReader {
+        BlockHashes read(Form form, DataInputStream in, long size) throws IOException;
+    }
+
+    static BlockHashes hashes(Form form, DataInputStream in, long size) throws IOException {
+        int count = Blocks.count(size);
+        return form == Form.PLAIN ? new BlockHashes(in.readNBytes(count * Blocks.HASH)) : BlockHashes.readData(in, count);
+    }
+
+    private static Entry plainEntry(DataInputStream in, HashReader hashes) throws IOException {
         int type = in.readUnsignedByte();
         return switch (type) {
             case 'd' -> new Directory(text(in), mode(in, PLAIN_MODE), in.readLong());
-            case 'f' -> plainFile(in);
+            case 'f' -> plainFile(in, hashes);
             case 'l' -> new SymbolicLink(text(in), text(in));
             default -> throw new InvalidManifest("manifest: unknown type of entry " + type);
         };
     }
 
-    private static RegularFile plainFile(DataInputStream in) throws IOException {
+    private static RegularFile plainFile(DataInputStream in, HashReader hashes) throws IOException {
         String path = text(in);
         int mode = mode(in, PLAIN_MODE);
         long mtime = in.readLong();
@@ -237,14 +251,14 @@ final class ManifestFormat {
             throw new InvalidManifest(
                     "manifest: '" + Names.readable(path) + "' says " + size + " bytes without hashes for them");
         }
-        return new RegularFile(path, mode, mtime, size, new BlockHashes(in.readNBytes(Blocks.count(size) * Blocks.HASH)));
+        return new RegularFile(path, mode, mtime, size, hashes.read(Form.PLAIN, in, size));
     }
 
-    private static Entry entry(DataInputStream in) throws IOException {
+    private static Entry entry(DataInputStream in, HashReader hashes) throws IOException {
         int type = in.readUnsignedByte();
         return switch (type) {
             case 'd' -> new Directory(text(in), attributes(in));
-            case 'f' -> file(in);
+            case 'f' -> file(in, hashes);
             case 'l' -> new SymbolicLink(text(in), text(in), attributes(in));
             case 'p' -> new Pipe(text(in), attributes(in));
             case 'h' -> new HardLink(text(in), text(in));
@@ -252,14 +266,14 @@ final class ManifestFormat {
         };
     }
 
-    private static RegularFile file(DataInputStream in) throws IOException {
+    private static RegularFile file(DataInputStream in, HashReader hashes) throws IOException {
         String path = text(in);
         Attributes attributes = attributes(in);
         long size = in.readLong();
         if (size < 0) {
             throw new InvalidManifest("manifest: '" + Names.readable(path) + "' says " + size + " bytes");
         }
-        return new RegularFile(path, attributes, size, BlockHashes.readData(in, Blocks.count(size)));
+        return new RegularFile(path, attributes, size, hashes.read(Form.COMPLETE, in, size));
     }
 
     private static Attributes attributes(DataInputStream in) throws IOException {

@@ -111,7 +111,11 @@ final class Readers {
             return;
         }
         Path mounted = closing.toRealPath().resolve(files(name).getFileName());
-        ProcessHandle.current().descendants().filter(process -> reads(process, mounted)).forEach(ProcessHandle::destroyForcibly);
+        ProcessHandle node = ProcessHandle.current();
+        // Until a new child runs its own program it shares the node's open files. The node lets go of those by itself.
+        node.descendants()
+                .filter(process -> !process.info().command().equals(node.info().command()) && reads(process, mounted))
+                .forEach(ProcessHandle::destroyForcibly);
         try {
             zfs.runOnceFree(List.of("umount", "-R", mounted.toString()));
         } catch (ZfsFailed failed) {

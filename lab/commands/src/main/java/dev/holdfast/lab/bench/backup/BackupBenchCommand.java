@@ -103,13 +103,15 @@ public final class BackupBenchCommand extends Verb {
 
     private int sideBySide(GuestData data, Path place) throws IOException, BackupException, InterruptedException {
         List<SideBySide.Pair> pairs = new ArrayList<>();
-        for (int round = 1; round <= rounds; round++) {
-            String where = "round " + round + " of " + rounds + ": ";
-            Path own = place.resolve("round");
-            try (Server server = Server.start(own)) {
-                pairs.addAll(new SideBySide(data, own, server).run(round, step -> screen().progress(where + step + " ...")));
+        try (BackupJvm node = new BackupJvm()) {
+            for (int round = 1; round <= rounds; round++) {
+                String where = "round " + round + " of " + rounds + ": ";
+                Path own = place.resolve("round");
+                try (Server server = Server.start(own)) {
+                    pairs.addAll(new SideBySide(data, own, server, node).run(round, step -> screen().progress(where + step + " ...")));
+                }
+                Folders.delete(own);
             }
-            Folders.delete(own);
         }
         new BackupTables(screen()).sideBySide(pairs);
         return ExitCode.OK;

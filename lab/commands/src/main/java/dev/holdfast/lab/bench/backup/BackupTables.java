@@ -24,10 +24,8 @@ record BackupTables(Screen screen) {
             runs.add(runs(change, "holdfast", pairs, Pair::holdfast));
             ratios.add(Fields.of("change", change.words())
                     .and("timeRatio", ratio(pairs, run -> run.cost().seconds()))
-                    .and("workRatio", ratio(pairs, Run::workSeconds))
                     .and("cpuRatio", ratio(pairs, run -> run.cost().cpuSeconds()))
-                    .and("resticMemoryRatio", ratio(pairs, run -> run.cost().peak("restic")))
-                    .and("memoryRatio", ratio(pairs, run -> run.cost().peak("restic") + run.cost().peak("java"))));
+                    .and("memoryRatio", ratio(pairs, run -> run.cost().resticBytes() + run.cost().javaBytes())));
         }
         table(runs);
         table(ratios);
@@ -55,10 +53,9 @@ record BackupTables(Screen screen) {
         return Fields.of("change", change.words())
                 .and("by", by)
                 .and("seconds", rounded(median(runs, run -> run.cost().seconds())))
-                .and("workSeconds", rounded(median(runs, Run::workSeconds)))
                 .and("cpuSeconds", rounded(median(runs, run -> run.cost().cpuSeconds())))
-                .and("resticMb", megabytes(median(runs, run -> run.cost().peak("restic"))))
-                .and("javaMb", megabytes(median(runs, run -> run.cost().peak("java"))))
+                .and("resticMb", megabytes(median(runs, run -> run.cost().resticBytes())))
+                .and("javaGrowthMb", megabytes(median(runs, run -> run.cost().javaBytes())))
                 .and("addedMb", megabytes(median(runs, Run::added)));
     }
 

@@ -19,6 +19,7 @@ final class SideBySide {
     private final GuestData data;
     private final Path place;
     private final Server server;
+    private final BackupJvm node;
     private String parent;
 
     /** What happened to the guest since the backup before. */
@@ -42,18 +43,18 @@ final class SideBySide {
     /**
      * One backup.
      *
-     * @param workSeconds without the start of Java
      * @param added bytes by which its repository grew
      */
-    record Run(Cost cost, double workSeconds, long added) {}
+    record Run(Cost cost, long added) {}
 
     /** Both ways for one change. */
     record Pair(Change change, Run holdfast, Run restic) {}
 
-    SideBySide(GuestData data, Path place, Server server) {
+    SideBySide(GuestData data, Path place, Server server, BackupJvm node) {
         this.data = data;
         this.place = place;
         this.server = server;
+        this.node = node;
     }
 
     /** Who goes first alternates with the change and with the round. */
@@ -96,19 +97,16 @@ final class SideBySide {
     private Run holdfast() throws IOException, InterruptedException {
         Path repository = server.served().resolve(BenchGuest.NAME);
         long before = Folders.bytes(repository);
-        Cost cost = Cost.of(
-                OneBackupMain.command(place.resolve("volumes"), place.resolve("work"), server.address(), parent),
-                place.resolve("holdfast.log"));
-        String[] result = cost.output().lines().toList().getLast().split(" ");
-        parent = result[0];
-        return new Run(cost, Double.parseDouble(result[1]), Folders.bytes(repository) - before);
+        BackupJvm.Made made = node.backUp(place.resolve("volumes"), place.resolve("work"), server.address(), parent);
+        parent = made.id();
+        return new Run(made.cost(), Folders.bytes(repository) - before);
     }
 
     private Run byHand(Path files) throws IOException, InterruptedException {
         Path repository = server.served().resolve(BY_HAND);
         long before = Folders.bytes(repository);
         Cost cost = restic(files);
-        return new Run(cost, cost.seconds(), Folders.bytes(repository) - before);
+        return new Run(cost, Folders.bytes(repository) - before);
     }
 
     private Cost restic(Path directory) throws IOException, InterruptedException {
