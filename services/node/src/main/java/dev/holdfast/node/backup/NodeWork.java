@@ -14,6 +14,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.DecisionWatch;
+import dev.holdfast.node.staging.ProofDataset;
 import dev.holdfast.replication.volume.Failure;
 import dev.holdfast.replication.volume.ReadableSnapshot;
 import dev.holdfast.replication.volume.StoredSnapshot;
@@ -150,6 +151,10 @@ final class NodeWork implements Work {
         proofs.lockInterruptibly();
         try (LeaseMargin margin = margins.apply(lease())) {
             YieldRule rule = new YieldRule(config.node(), log.guests().values());
+            if (dataset().isPresent()) {
+                sweep();
+                dataset().get().create();
+            }
             return WorkerProcess.run(
                             job(WorkerJob.Spec.of(assignment.spec()), assignment.order()),
                             progress,
@@ -161,6 +166,10 @@ final class NodeWork implements Work {
             sweep();
             proofs.unlock();
         }
+    }
+
+    private Optional<ProofDataset> dataset() {
+        return config.cluster().datasetOf(config.node()).map(root -> new ProofDataset(root, WorkerJob.proofs(folder)));
     }
 
     private Duration lease() {
@@ -178,7 +187,7 @@ final class NodeWork implements Work {
         return new WorkerJob(folder.root().toString(), config.node(), spec, order, prove);
     }
 
-    /** Ends and deletes what is left of proofs. It starts no process if nothing is. */
+    /** Ends and deletes what is left of proofs. It starts no worker if nothing is. */
     void sweep() {
         proofs.lock();
         try {
@@ -187,6 +196,9 @@ final class NodeWork implements Work {
                 if (failure != null) {
                     LOG.warn("Cannot remove what is left of a proof: {}", failure.reason());
                 }
+            }
+            if (dataset().isPresent()) {
+                dataset().get().destroy();
             }
         } catch (IOException | RuntimeException failed) {
             LOG.warn("Cannot remove what is left of a proof: {}", Failure.describe(failed));
