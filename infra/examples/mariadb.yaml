@@ -13,6 +13,8 @@ command:
   - |
     # The first start makes an empty database: whole or not at all.
     if [ ! -e "$data" ]; then
+      # Not in the proof of a backup: an empty database would answer too.
+      [ -z "$HOLDFAST_PROOF" ] || { echo "the backup holds no database" >&2; exit 1; }
       rm -rf "$data.new"
       mariadb-install-db --datadir="$data.new" --skip-test-db --auth-root-socket-user=mysql >&2
       mv "$data.new" "$data"

@@ -14,6 +14,8 @@ command:
   - |
     # The first start makes an empty database: whole or not at all.
     if [ ! -e "$PGDATA" ]; then
+      # Not in the proof of a backup: an empty database would answer too.
+      [ -z "$HOLDFAST_PROOF" ] || { echo "the backup holds no database" >&2; exit 1; }
       rm -rf "$PGDATA.new"
       initdb -D "$PGDATA.new" --encoding=UTF8 --locale=C.UTF-8 --auth-local=peer --auth-host=scram-sha-256
       echo "host all all samenet scram-sha-256" >> "$PGDATA.new/pg_hba.conf"

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,10 @@ final class CopySpec {
         Duration timeout = given.timeout().compareTo(settings.leastProbeTimeout()) > 0
                 ? given.timeout()
                 : settings.leastProbeTimeout();
-        ProbeTiming timing = new ProbeTiming(INTERVAL, timeout, given.failuresBeforeDown(), given.startWithin());
+        // A limit that was raised after a failed proof must count for that backup too.
+        Duration startWithin = Collections.max(
+                List.of(given.startWithin(), present.probe().timing().startWithin()));
+        ProbeTiming timing = new ProbeTiming(INTERVAL, timeout, given.failuresBeforeDown(), startWithin);
         if (stored.probe() instanceof ProbeSpec.Sql sql && sql.password() != null && isNodesFile(sql.password())) {
             return new ProbeSpec.Sql(
                     sql.url(), sql.user(), handedOver("probe.password", sql.password()), sql.query(), timing);

@@ -63,6 +63,9 @@ final class Starter {
     }
 
     private final StringBuilder output = new StringBuilder();
+    /** The node does not know those that stand in files of the volume. */
+    private final GuestSecrets secrets = new GuestSecrets();
+
     private boolean cut;
 
     private Starter() {}
@@ -148,7 +151,7 @@ final class Starter {
         }
     }
 
-    private static Process start(GuestSpec spec, Placeholders values) throws IOException {
+    private Process start(GuestSpec spec, Placeholders values) throws IOException {
         // The shell looks for the program along the guest's PATH, as it does under the guard.
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\"", "sh"));
         command.addAll(
@@ -159,7 +162,7 @@ final class Starter {
                 .directory(VOLUME.toFile())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true);
-        builder.environment().putAll(new GuestSecrets().environment(spec.environmentWith(values)));
+        builder.environment().putAll(secrets.environment(spec.environmentWith(values)));
         // Programs count on these three. Without Markers.MACHINE no guard takes it for a guest.
         builder.environment()
                 .putAll(Map.of(Markers.GUEST, spec.name(), Markers.NODE, values.node(), Markers.EPOCH, "0"));
@@ -198,7 +201,7 @@ final class Starter {
     private synchronized void tellOutput() {
         int firstEnd = output.indexOf("\n");
         if (!cut || firstEnd >= 0) {
-            say(Message.OUTPUT, output.substring(cut ? firstEnd + 1 : 0));
+            say(Message.OUTPUT, secrets.masked(output.substring(cut ? firstEnd + 1 : 0)));
         }
     }
 

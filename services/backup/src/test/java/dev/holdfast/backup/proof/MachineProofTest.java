@@ -63,6 +63,19 @@ class MachineProofTest {
         assertThat(proof.verdict()).isEqualTo(Verdict.FAILED);
     }
 
+    @Test
+    void aDiskThatTheBackupLacksIsNotMadeAnew() throws Exception {
+        Proof proof = node.prove(ProofNode.spec("""
+                name: shop
+                machine: {cpu: max, accelerator: emulated, memory: 160MiB, agent: true, disks: [{file: data.raw, size: 1GiB}]}
+                port: 80
+                probe: {kind: agent, startWithin: 1s}
+                """));
+
+        assertThat(proof.detail()).isEqualTo("The restored machine lacks a disk: data.raw is not in the backup");
+        assertThat(proof.verdict()).isEqualTo(Verdict.FAILED);
+    }
+
     private void assertProven(GuestSpec spec) throws IOException, InterruptedException {
         Process making = new ProcessBuilder("../../infra/ci/vm-image")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -79,4 +79,12 @@ class PostgresProofTest {
 
         assertThat(proof.verdict()).as(proof.detail()).isEqualTo(Verdict.PROVEN);
     }
+
+    @Test
+    void aBackupWithoutADatabaseFailsAndGetsNoEmptyOne(@TempDir Path other) throws Exception {
+        Proof proof = new ProofNode(other).prove(example);
+
+        assertThat(proof.detail()).endsWith("the backup holds no database");
+        assertThat(proof.verdict()).isEqualTo(Verdict.FAILED);
+    }
 }

@@ -187,6 +187,19 @@ class ProverTest {
     }
 
     @Test
+    void aCopyGetsTheLongerStartLimitOfTheBackupAndOfTheGuestNow() throws Exception {
+        Duration hour = Duration.ofHours(1);
+        ProbeTiming usual = SHOP.probe().timing();
+        GuestSpec slow = SHOP.probed(new ProbeSpec.Tcp(
+                new ProbeTiming(usual.interval(), usual.timeout(), usual.failuresBeforeDown(), hour)));
+
+        assertThat(List.of(
+                        new CopySpec(SHOP, slow, node, node.settings), new CopySpec(slow, SHOP, node, node.settings)))
+                .extracting(copy -> copy.spec().probe().timing().startWithin())
+                .containsOnly(hour);
+    }
+
+    @Test
     void anEndThatIsTheNodesFaultIsNoFailure() throws Exception {
         assertThat(verdict("sh: 1: exec: postgres: not found", 127)).isEqualTo(Verdict.NOT_PROVEN);
         assertThat(verdict("", 137)).isEqualTo(Verdict.NOT_PROVEN);

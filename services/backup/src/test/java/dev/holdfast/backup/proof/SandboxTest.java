@@ -142,6 +142,18 @@ class SandboxTest {
     }
 
     @Test
+    void aSecretFromAFileOfTheVolumeIsMaskedToo() throws Exception {
+        Files.setPosixFilePermissions(
+                Files.writeString(node.data.resolve("key"), "kept-in-the-volume\n"),
+                PosixFilePermissions.fromString("rw-------"));
+
+        Proof proof = node.prove(
+                ProofNode.script("echo \"refused $KEY\"; exit 3", "environment: {KEY: 'secret-file:${volume}/key'}\n"));
+
+        assertThat(proof.detail()).endsWith("Its last output: refused (masked)");
+    }
+
+    @Test
     void aCopyThatNeverAnswersFails() throws Exception {
         Proof proof = node.prove(ProofNode.spec("""
                 name: shop

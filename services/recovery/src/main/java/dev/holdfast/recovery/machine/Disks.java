@@ -46,6 +46,17 @@ final class Disks {
         }
     }
 
+    /** As {@link #prepare}, but makes none: a backup that lacks a disk must not start with an empty one. */
+    void checkRestored(MachineSpec machine) throws IOException {
+        for (MachineDisk disk : machine.disks()) {
+            Path file = volume.resolve(disk.file());
+            if (disk.kind() == Kind.DISK && !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException(disk.file() + " is not in the backup");
+            }
+            look(disk, file);
+        }
+    }
+
     private static void make(Path file, long size) throws IOException {
         Files.createDirectories(file.getParent());
         Path whole = file.resolveSibling(file.getFileName() + ".new");

@@ -22,7 +22,7 @@ public final class MachineCopy {
 
     /** @throws IOException if a disk is missing or is no raw image */
     public static void checkDisks(MachineSpec machine, Path volume) throws IOException {
-        new Disks(volume).prepare(machine);
+        new Disks(volume).checkRestored(machine);
     }
 
     /**
