@@ -1,11 +1,11 @@
 package dev.holdfast.cli.backup;
 
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
-import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.ExitCode;
@@ -29,6 +29,7 @@ final class FollowedRequest {
     private String step;
     private int unshown;
     private String said;
+    private Secrets secrets = Secrets.NONE;
 
     FollowedRequest(String guest, String command, Screen screen) {
         this.guest = guest;
@@ -47,7 +48,7 @@ final class FollowedRequest {
         switch (event) {
             case BackupEvent.MakeBackup make -> ordered(make.order());
             case BackupEvent.ProveBackup prove -> ordered(prove.order());
-            case BackupEvent.BackupWaiting waiting -> say("Waiting: " + waiting.reason());
+            case BackupEvent.BackupWaiting waiting -> sayWaiting(waiting.reason());
             case BackupEvent.BackupOrderWithdrawn withdrawn ->
                 say("Interrupted, and ordered again: " + withdrawn.reason());
             case BackupEvent.BackupFiled filed -> endIf(filed.commandId(), event);
@@ -73,6 +74,7 @@ final class FollowedRequest {
 
     /** The guest as it stands after all events taken so far, or a little before; null if it is gone. */
     void see(GuestState state) {
+        secrets = state == null ? secrets : Secrets.of(state.spec());
         if (isOver()) {
             return;
         }
@@ -87,7 +89,7 @@ final class FollowedRequest {
         } else if (backups.order() != null) {
             ordered(backups.order());
         } else if (backups.waiting() != null) {
-            say("Waiting: " + backups.waiting());
+            sayWaiting(backups.waiting());
         }
     }
 
@@ -110,10 +112,14 @@ final class FollowedRequest {
         }
     }
 
+    private void sayWaiting(String reason) {
+        say(BackupText.waiting(reason).replaceFirst("^w", "W"));
+    }
+
     private void say(String text) {
         if (!text.equals(said)) {
             said = text;
-            screen.progress(Passwords.masked(text));
+            screen.progress(secrets.masked(text));
         }
     }
 
@@ -127,7 +133,7 @@ final class FollowedRequest {
                         BackupFields.of(guest, filed.failure()).and("result", "failed"));
             case BackupEvent.ProofFiled filed -> receipt(filed.proof());
             case BackupEvent.BackupRequestGivenUp givenUp -> {
-                String reason = Passwords.masked(givenUp.reason());
+                String reason = secrets.masked(givenUp.reason());
                 Fields fields = Fields.of("guest", guest).and("reason", reason).and("result", "given_up");
                 yield failed("The request was given up: " + reason, fields);
             }
@@ -154,8 +160,9 @@ final class FollowedRequest {
 
     private int receipt(Proof proof) {
         screen.result(
-                String.join("\n", BackupText.receipt(guest, proof)),
+                secrets.masked(String.join("\n", BackupText.receipt(guest, proof))),
                 BackupFields.of(guest, proof)
+                        .and("detail", secrets.masked(proof.detail()))
                         .and("result", proof.verdict().name().toLowerCase(Locale.ROOT)));
         return proof.verdict() == Proof.Verdict.PROVEN ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -46,6 +46,7 @@ final class BackupChecks {
         checks.add(program("restic", "restic", where, path, "makes no backups"));
         if (policies.stream().anyMatch(policy -> policy.prove() != null)) {
             checks.add(program("bubblewrap", "bwrap", where, path, "proves no backups"));
+            checks.add(program("iproute2", "ip", where, path, "proves no backups"));
         }
         policies.stream()
                 .map(BackupPolicy::to)

@@ -20,6 +20,7 @@ import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.backup.GuestBackups;
 import dev.holdfast.view.backup.TargetRoom;
 import dev.holdfast.view.output.Span;
+import dev.holdfast.view.overview.MaskedHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,8 +53,9 @@ final class LogChecks {
         this.beats = beats;
         this.byThisMachine = byThisMachine;
         this.clocks = new BeatClocks(beats::newest);
-        this.health = ClusterHealth.of(new HealthFacts(
-                state, age, Duration.ZERO, clocks.copies(state), failures, clocks.away(state), null, List.of()));
+        HealthFacts facts = new HealthFacts(
+                state, age, Duration.ZERO, clocks.copies(state), failures, clocks.away(state), null, List.of());
+        this.health = MaskedHealth.of(ClusterHealth.of(facts), state);
     }
 
     /** Of a log that stands still for longer than a lease only that is said: the rest may have ended since. */

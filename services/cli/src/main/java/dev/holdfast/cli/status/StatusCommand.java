@@ -24,6 +24,7 @@ import dev.holdfast.view.output.Paragraph;
 import dev.holdfast.view.output.Wording;
 import dev.holdfast.view.overview.ClusterLines;
 import dev.holdfast.view.overview.GuestLines;
+import dev.holdfast.view.overview.MaskedHealth;
 import dev.holdfast.view.overview.NodeLines;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.overview.OverviewReader;
@@ -157,7 +158,7 @@ public final class StatusCommand extends Verb implements TopCommand {
     private int show(String name, Overview overview, String when, Instant now, List<Notice> notices) {
         BackupLines backups = new BackupLines(overview.state(), now);
         if (isShort) {
-            ClusterHealth health = overview.health();
+            ClusterHealth health = MaskedHealth.of(overview);
             screen().result(PlainText.line(backups.after(health.headline())), backups.withSummary(ClusterLines.fields(name, overview)));
             return health.isWell() ? ExitCode.OK : ExitCode.FAILED;
         }

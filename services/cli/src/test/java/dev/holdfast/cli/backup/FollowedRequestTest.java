@@ -12,6 +12,7 @@ import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.node.Incarnation;
@@ -19,6 +20,8 @@ import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.recovery.spec.GuestSpecReading;
 import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.output.Screen;
 import java.io.PrintWriter;
@@ -49,6 +52,14 @@ class FollowedRequestTest {
             Duration.ofSeconds(4),
             "restic 0.14.0",
             "");
+
+    private static final GuestSpec SPEC = ((GuestSpecReading.Accepted) GuestSpecFile.parse("db.yaml", """
+            name: db
+            command: [db]
+            environment: {LICENCE: AB12-CD34-EF56}
+            port: 80
+            probe: {kind: tcp}
+            """)).spec();
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -109,6 +120,28 @@ class FollowedRequestTest {
     }
 
     @Test
+    void aReceiptShowsNoValueOfTheGuestsEnvironment() {
+        for (OutputFormat format : List.of(OutputFormat.TEXT, OutputFormat.JSON)) {
+            FollowedRequest proof = request(format);
+            Proof receipt =
+                    new Proof(Proof.Verdict.FAILED, "3f9a", "vault", "c", AT, AT, 9, null, null, "bad AB12-CD34-EF56");
+            proof.take(new BackupEvent.ProofFiled("db", 5, "mine", receipt));
+            proof.see(guest(null, null, null));
+            proof.show();
+        }
+
+        assertThat(out.toString()).contains("bad (masked)").doesNotContain("AB12");
+    }
+
+    @Test
+    void theUsualWaitForASnapshotDoesNotReadLikeAFault() {
+        request.take(new BackupEvent.BackupWaiting(
+                "db", "the snapshot for this request has not reached another node that is live and in service"));
+
+        assertThat(err.toString().lines()).containsExactly("Waiting for a new snapshot to reach another node");
+    }
+
+    @Test
     void aFailureIsOneLineOfJson() {
         FollowedRequest json = request(OutputFormat.JSON);
         json.take(new BackupEvent.BackupFailureFiled(
@@ -152,7 +185,7 @@ class FollowedRequestTest {
     private static GuestState guest(BackupOrder order, BackupRequest request, String waiting) {
         return new GuestState(
                 "db",
-                null,
+                SPEC,
                 RequestedState.STARTED,
                 false,
                 new GuestPhase.Idle(),

@@ -41,6 +41,7 @@ class BackupChecksTest {
                 .containsExactly(
                         tuple("restic", "cluster", Verdict.OK),
                         tuple("bubblewrap", "cluster", Verdict.WARN),
+                        tuple("iproute2", "cluster", Verdict.WARN),
                         tuple("backup-target", "a", Verdict.OK),
                         tuple("backup-target", "b", Verdict.WARN));
     }

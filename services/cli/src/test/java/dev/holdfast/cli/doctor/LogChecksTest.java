@@ -16,6 +16,9 @@ import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.recovery.spec.GuestSpecFile;
 import dev.holdfast.recovery.spec.GuestSpecReading;
+import dev.holdfast.view.overview.ClusterLines;
+import dev.holdfast.view.overview.Overview;
+import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +85,25 @@ class LogChecksTest {
         Check alone = machineCheck(able, bare, bare);
         assertThat(alone.verdict()).isEqualTo(Verdict.FAIL);
         assertThat(alone.measured()).isEqualTo("b has no QEMU; c has no QEMU");
+    }
+
+    @Test
+    void neitherDoctorNorStatusQuotesAValueOfAGuestsEnvironment() {
+        GuestSpec spec = ((GuestSpecReading.Accepted) GuestSpecFile.parse("shop.yaml", """
+                name: shop
+                command: [shop]
+                environment: {LICENCE: AB12-CD34-EF56}
+                port: 80
+                probe: {kind: tcp}
+                """)).spec();
+        Frozen quoting = new Frozen("bad AB12-CD34-EF56", LogTimer.startingAfter(3));
+        ClusterState state = Fold.apply(state(quoting, Timing.DEFAULT, Map.of()), new GuestEvent.GuestDeclared("shop", spec));
+        LogChecks checks = new LogChecks(state, new BeatHistory(List.of(), 0), Map.of(), Duration.ZERO, Map.of());
+        Overview overview = new Overview(state, LastBeats.of(List.of()), Map.of());
+
+        assertThat(check(checks.all(), "majority", "cluster").measured()).contains("bad (masked)");
+        assertThat(ClusterLines.text("clinic", overview, "now")).anyMatch(line -> line.contains("bad (masked)"));
+        assertThat(ClusterLines.fields("clinic", overview).map().get("headline")).asString().contains("bad (masked)");
     }
 
     private static Check machineCheck(MachineHost a, MachineHost b, MachineHost c) {

@@ -57,6 +57,11 @@ public final class Secrets {
                 .toList();
     }
 
+    /** Those of one guest. */
+    public static Secrets of(GuestSpec spec) {
+        return new Secrets(Map.of(spec, values(spec)), Set.of());
+    }
+
     /** These, and those of the guests that the decisions declare and that the state holds. */
     public Secrets with(List<Decision> decisions, ClusterState state) {
         List<GuestSpec> specs = new ArrayList<>();

@@ -95,6 +95,13 @@ public final class BackupText {
         };
     }
 
+    /** Why a backup waits, beginning with {@code waiting}. The stored reason of the usual short wait reads like a fault. */
+    public static String waiting(String reason) {
+        return reason.startsWith("the snapshot for this request has not reached")
+                ? "waiting for a new snapshot to reach another node"
+                : "waiting: " + reason;
+    }
+
     /** {@code restoring, 512 MiB of 1.0 GiB (50 %)}. */
     public static String progress(BackupProgress progress) {
         String step = free(progress.step());

@@ -58,7 +58,15 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
                 && backups.proven() != null
                 && !hasFailedProof()
                 && !backups.late()
-                && backups.failure() == null;
+                && backups.failure() == null
+                && overdue().isEmpty();
+    }
+
+    /** The newest backup if it is late by the wall clock alone. The schedule counts log time, which stands still with the cluster. */
+    private Optional<Backup> overdue() {
+        return backups.newest()
+                .filter(newest -> !backups.late()
+                        && since(newest.at()).compareTo(policy.every().multipliedBy(2)) > 0);
     }
 
     /** What the newest run added; null if there is none. */
@@ -76,7 +84,7 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
                     + (backups.progress() == null ? "" : ": " + masked(BackupText.progress(backups.progress()))));
         }
         if (backups.waiting() != null) {
-            return Optional.of("waiting: " + masked(backups.waiting()));
+            return Optional.of(BackupText.waiting(masked(backups.waiting())));
         }
         return Optional.ofNullable(backups.request()).map(request -> word(request.kind()) + " requested");
     }
@@ -88,6 +96,9 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
             setbacks.add("last backup failed " + ago(backups.failure().at()) + " on node "
                     + backups.failure().node() + ": " + masked(backups.failure().reason()));
         }
+        overdue()
+                .ifPresent(newest -> setbacks.add("last backup made " + ago(newest.at())
+                        + ", and time without a quorum does not count: run 'backup now " + guest + "'"));
         Proof proof = backups.unproven();
         if (proof != null) {
             String which = proof.backup() == null ? "" : " of " + Backup.shortId(proof.backup());

@@ -20,7 +20,7 @@ public final class ClusterLines {
     /** @param when of what moment this is: {@code now}, {@code 3 m ago} */
     public static List<String> text(String name, Overview overview, String when) {
         ClusterState state = overview.state();
-        ClusterHealth health = overview.health();
+        ClusterHealth health = MaskedHealth.of(overview);
         List<String> lines = new ArrayList<>();
         lines.add(health.isWell()
                 ? "All is well, as of " + when + ": " + health.summary() + "."
@@ -53,7 +53,7 @@ public final class ClusterLines {
         ClusterState state = overview.state();
         boolean cold = state.coldStart() != null && state.coldStart().noticed();
         ClusterSettings settings = state.settings();
-        ClusterHealth health = overview.health();
+        ClusterHealth health = MaskedHealth.of(overview);
         return Fields.of("name", name)
                 .and("well", health.isWell())
                 .and("headline", health.headline())

@@ -64,6 +64,15 @@ class BackupLinesTest {
     }
 
     @Test
+    void aBackupFromBeforeALongOutageIsNotSoundThoughTheLogDoesNotCallItLate() {
+        GuestBackups later = new GuestBackups("db", DAILY, proofs(PASSED, null), day(25), Secrets.NONE);
+
+        assertThat(guest(DAILY, proofs(PASSED, null)).isSound()).isTrue();
+        assertThat(later.isSound()).isFalse();
+        assertThat(later.setbacks()).singleElement().asString().contains("made 21 days ago", "backup now db");
+    }
+
+    @Test
     void progressAndFailuresAreShownWithoutPasswordsOrControlCharacters() {
         BackupOrder order =
                 new BackupOrder(7, BackupOrder.Kind.MAKE, "b", null, "vault", null, null, null, false, null);
