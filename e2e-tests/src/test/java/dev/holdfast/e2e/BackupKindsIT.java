@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("bench")
 class BackupKindsIT {
 
+    /** A proof leaves 512 MiB free. */
     @RegisterExtension
-    static final TestPools POOLS = new TestPools();
+    static final TestPools POOLS = new TestPools(512L << 20);
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -19,14 +19,23 @@ final class TestPools implements BeforeAllCallback, AfterAllCallback {
 
     private static final long DEVICE_BYTES = 256L * 1024 * 1024;
 
+    private final long deviceBytes;
     private Path folder;
     private ZfsPools pools;
+
+    TestPools() {
+        this(DEVICE_BYTES);
+    }
+
+    TestPools(long deviceBytes) {
+        this.deviceBytes = deviceBytes;
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
         NeedsZfs.orSkip();
         folder = Files.createTempDirectory("holdfast-pools");
-        pools = new ZfsPools(folder, List.of("a", "b", "c"), DEVICE_BYTES);
+        pools = new ZfsPools(folder, List.of("a", "b", "c"), deviceBytes);
         pools.create();
     }
 
