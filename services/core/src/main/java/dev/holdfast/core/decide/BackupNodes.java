@@ -29,6 +29,9 @@ record BackupNodes(List<String> ranked, String obstacle) {
 
     private static final Duration ON_ITS_WAY = Duration.ofSeconds(5);
 
+    /** A replica is young for a backup within this part of the time between two backups. */
+    private static final int YOUNG_PART = 10;
+
     private static BackupNodes none(String obstacle) {
         return new BackupNodes(List.of(), obstacle);
     }
@@ -47,20 +50,50 @@ record BackupNodes(List<String> ranked, String obstacle) {
                         guest,
                         replica -> replica.isAtLeast(newest.get()),
                         "no node that holds its newest replica is live and in service");
-            case GuestPhase.Running running ->
-                holding(
-                        state,
-                        guest,
-                        replica -> isFresh(state, guest, running, replica),
-                        guest.replication().isPaused()
-                                ? "its replication is paused, so its replicas are old"
-                                : "no other node that is live and in service holds a fresh replica");
+            case GuestPhase.Running running -> forRunning(state, guest, running);
             case GuestPhase.Promoting _,
                     GuestPhase.Promoted _,
                     GuestPhase.Starting _,
                     GuestPhase.Stopping _,
                     GuestPhase.Handing _ -> none("it is being started, stopped or moved");
         };
+    }
+
+    /** A large volume may take longer to send than it stays fresh. Then the newest replica will do, if it is young for a backup. */
+    private static BackupNodes forRunning(ClusterState state, GuestState guest, GuestPhase.Running running) {
+        Duration limit = guest.spec().replication().interval().multipliedBy(FRESH_INTERVALS).plus(ON_ITS_WAY);
+        boolean isPaused = guest.replication().isPaused();
+        BackupNodes fresh = holding(
+                state,
+                guest,
+                replica -> isWithin(limit, state, running, replica),
+                isPaused
+                        ? "its replication is paused, so its replicas are old"
+                        : "no other node that is live and in service holds a fresh replica");
+        if (fresh.obstacle() == null || isPaused) {
+            return fresh;
+        }
+        Duration young = guest.spec().backup().every().dividedBy(YOUNG_PART);
+        Optional<Snapshot> newest = holders(state, guest)
+                .filter(node -> isInService(state, node))
+                .map(guest.replicas()::get)
+                .max(Snapshot.NEWEST_LAST);
+        return holding(
+                state,
+                guest,
+                replica -> replica.isAtLeast(newest.orElseThrow()) && isWithin(young, state, running, replica),
+                fresh.obstacle());
+    }
+
+    /** The nodes that could get a new replica and back it up, the best first. */
+    static List<String> receivers(ClusterState state, GuestState guest) {
+        return state.settings().nodes().stream()
+                .filter(node -> !guest.liveCopies().contains(node) && guest.spec().replication().isTarget(node) && isInService(state, node))
+                .sorted(Comparator.<String, Boolean>comparing(node -> state.node(node).poolTrouble() != null)
+                        .thenComparing(untriedFirst(guest.backups().times().makeRetry()))
+                        .thenComparing(node -> !guest.replicas().containsKey(node))
+                        .thenComparing(leastBusyFirst(state)))
+                .toList();
     }
 
     /** @param needs null while the snapshot for the request is not taken */
@@ -122,12 +155,7 @@ record BackupNodes(List<String> ranked, String obstacle) {
         return Optional.of(age.isNegative() ? Duration.ZERO : age);
     }
 
-    private static boolean isFresh(ClusterState state, GuestState guest, GuestPhase.Running running, Snapshot replica) {
-        Duration limit = guest.spec()
-                .replication()
-                .interval()
-                .multipliedBy(FRESH_INTERVALS)
-                .plus(ON_ITS_WAY);
+    private static boolean isWithin(Duration limit, ClusterState state, GuestPhase.Running running, Snapshot replica) {
         return replica.epoch() == running.runner().epoch()
                 && state.node(running.runner().node()).isLive()
                 && ageByOwner(state, replica)

@@ -55,7 +55,11 @@ final class BackupRequests {
         if (request.kind() == BackupOrder.Kind.PROVE) {
             return Answer.yes("a backup of " + guest.name() + " is restored and tested");
         }
-        replicateNow(turn, guest, command.id());
+        if (StoppedBackup.isStopped(guest)) {
+            StoppedBackup.ask(turn, guest);
+        } else {
+            replicateNow(turn, guest, command.id());
+        }
         return Answer.yes(guest.name() + " is replicated now, and then backed up to "
                 + guest.spec().backup().to());
     }
@@ -81,26 +85,32 @@ final class BackupRequests {
         if (guest.lastWriter() == null) {
             return name + " has never run, so it has no data; start it with 'guest start " + name + "'";
         }
-        if (!(guest.phase() instanceof GuestPhase.Running running)) {
-            return name
-                    + " is not running, and its replicas lack what it wrote last; ask again when it runs ('guest start "
-                    + name + "')";
-        }
-        String owner = running.runner().node();
-        if (!state.node(owner).isLive()) {
-            return name + " ran on " + owner + ", which is not live; ask again when it runs";
+        String refusal = refusalOfSource(state, guest);
+        if (refusal != null) {
+            return refusal;
         }
         if (guest.replication().isPaused()) {
             return "the replication of " + name + " is paused, and a backup needs a new replica; run 'replicate resume "
                     + name + "' first";
         }
-        boolean hasTarget = state.settings().nodes().stream()
-                .anyMatch(node -> !node.equals(owner)
-                        && guest.spec().replication().isTarget(node)
-                        && BackupNodes.isInService(state, node));
-        return hasTarget
+        return BackupNodes.receivers(state, guest).isEmpty()
+                ? "no node that gets replicas of " + name + " is live and in service; bring one back and ask again"
+                : null;
+    }
+
+    private static String refusalOfSource(ClusterState state, GuestState guest) {
+        String name = guest.name();
+        if (guest.phase() instanceof GuestPhase.Running running) {
+            String owner = running.runner().node();
+            return state.node(owner).isLive() ? null : name + " ran on " + owner + ", which is not live; ask again when it runs";
+        }
+        if (!StoppedBackup.isStopped(guest)) {
+            return name + " is neither running nor stopped; ask again when it is one of the two ('status' shows it)";
+        }
+        return StoppedBackup.hasItsVolume(state, guest)
                 ? null
-                : "no node that gets replicas of " + name + " is live and in service; bring one back and ask again";
+                : name + " wrote last on " + guest.lastWriter().node() + ", which is not live or has lost that volume; "
+                        + "bring the node back or start the guest, and ask again";
     }
 
     private static String refusalOfProof(ClusterState state, GuestState guest, String id) {
@@ -129,12 +139,17 @@ final class BackupRequests {
     /** Only the snapshot that names the command is known to be taken after it. */
     static void snapshotNews(Turn turn, GuestState guest, ReplicaReport report) {
         BackupWait wait = guest.backups().times().request();
-        if (wait == null
-                || wait.asked() == null
-                || wait.needs() != null
-                || !wait.asked().node().equals(report.node())) {
+        if (wait == null || wait.asked() == null || !wait.asked().node().equals(report.node())) {
             return;
         }
+        if (StoppedBackup.isAwaited(wait)) {
+            StoppedBackup.news(turn, guest, wait, report);
+        } else if (wait.needs() == null) {
+            newsOfRun(turn, guest, wait, report);
+        }
+    }
+
+    private static void newsOfRun(Turn turn, GuestState guest, BackupWait wait, ReplicaReport report) {
         String command = guest.backups().request().commandId();
         if (report instanceof ReplicaReport.SnapshotTaken taken
                 && command.equals(taken.command())
@@ -160,8 +175,10 @@ final class BackupRequests {
             if (!running.runner().equals(wait.asked()) && BackupOrders.blockerOf(turn.state()) == null) {
                 replicateNow(turn, guest, guest.backups().request().commandId());
             }
+        } else if (StoppedBackup.isAwaited(wait)) {
+            StoppedBackup.followUp(turn, guest, wait);
         } else if (!guest.isWanted() && guest.runners().isEmpty()) {
-            giveUp(turn, guest.name(), "the guest stopped before a snapshot was taken; ask again when it runs");
+            giveUp(turn, guest.name(), "the guest stopped before a snapshot was taken; ask again");
         }
     }
 

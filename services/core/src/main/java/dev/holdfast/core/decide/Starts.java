@@ -205,7 +205,7 @@ final class Starts {
      * The node takes the last snapshot under the newest epoch it was told to start, be it that nothing ran under it: an
      * order under an older one could come from before that start.
      */
-    private static long newestEpochOn(NodeState writer, GuestState guest) {
+    static long newestEpochOn(NodeState writer, GuestState guest) {
         return guest.discharged().stream()
                 .map(Discharged::runner)
                 .filter(runner -> runner.node().equals(writer.name())

@@ -110,10 +110,7 @@ public final class BackupFindings {
                                         : "'replicas " + name + "' shows its replicas; fix the cause")
                                 + again);
             case TARGET_UNREACHABLE ->
-                warning(
-                        name,
-                        "is not backed up: target " + target + " does not answer: " + failure.reason(),
-                        check + again);
+                warning(name, "is not backed up: " + failure.reason(), check + again);
             case TARGET_FULL ->
                 warning(
                         name,

@@ -85,10 +85,13 @@ final class GuestFold {
                 return state.withEpoch(e.epoch());
             }
             case GuestEvent.ReplicateFinal e -> {
-                edit.phase = new GuestPhase.Handing(
-                        e.epoch(), e.node(), e.incarnation(), e.target(), e.targetIncarnation());
-                edit.finalSnapshot = null;
-                edit.waiting = null;
+                // That of a stopped guest is for a backup, and moves nothing.
+                if (edit.requested == RequestedState.STARTED) {
+                    edit.phase = new GuestPhase.Handing(
+                            e.epoch(), e.node(), e.incarnation(), e.target(), e.targetIncarnation());
+                    edit.finalSnapshot = null;
+                    edit.waiting = null;
+                }
             }
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());

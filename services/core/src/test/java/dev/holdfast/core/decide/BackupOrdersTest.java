@@ -138,6 +138,29 @@ class BackupOrdersTest {
     }
 
     @Test
+    void aGuestWhoseTransfersTakeLongerThanItsReplicationIntervalIsBackedUpFromItsNewestReplica() {
+        BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
+        Snapshot slow = world.cluster.orders.snapshot(world.cluster.db().lastWriter().epoch(), "a");
+        world.cluster.beatsFor(Duration.ofSeconds(130));
+        world.arrives(slow, "c");
+        world.cluster.alertClockJumps(DAY);
+        world.ticks();
+
+        assertThat(world.order()).isNotNull().extracting(BackupOrder::replica).isEqualTo(slow);
+    }
+
+    @Test
+    void aReplicaThatIsOlderThanATenthOfTheBackupIntervalIsNotBackedUp() {
+        BackedUpCluster world = BackedUpCluster.settled(new BackupPolicy("vault", Duration.ofMinutes(20), BackupKeep.DEFAULT, null));
+        world.cluster.beatsFor(Duration.ofSeconds(130));
+        world.cluster.alertClockJumps(Duration.ofMinutes(20));
+        world.ticks();
+
+        assertThat(world.order()).isNull();
+        assertThat(world.backups().waiting()).contains("fresh replica");
+    }
+
+    @Test
     void aStoppedGuestIsBackedUpFromItsNewestReplicaWithItsTrueAge() {
         BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
         world.cluster.replicated("db", "c");

@@ -157,7 +157,9 @@ class BackupRequestsTest {
         assertThat(refusal(new RequestBackup("db"))).contains("replicate resume db");
         cluster.ask(new OperatorCommand.RequestStop("db"));
         cluster.orders.carryOutAll();
-        assertThat(refusal(new RequestBackup("db"))).contains("guest start db");
+        assertThat(refusal(new RequestBackup("db"))).contains("replicate resume db");
+        cluster.ask(new OperatorCommand.ResumeReplication("db"));
+        assertThat(refusal(new RequestBackup("db"))).contains("bring one back");
         assertThat(cluster.events(BackupRequested.class)).isEmpty();
         cluster.ask(new RequestProof("db", null));
         assertThat(refusal(new RequestProof("db", null))).contains("still open");
