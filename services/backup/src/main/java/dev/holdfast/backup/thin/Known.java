@@ -2,16 +2,24 @@ package dev.holdfast.backup.thin;
 
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.BackupKeep;
+import java.time.Instant;
 import java.util.Map;
 
 /**
  * What the log knows of one guest's backups.
  *
  * @param backups by full id: the verdict of its last proof that passed or failed, else {@code NOT_PROVEN}
+ * @param made by full id: when it was made, by its node's clock. For one that is missing only the target's clock counts
  */
-public record Known(BackupKeep keep, Map<String, Verdict> backups) {
+public record Known(BackupKeep keep, Map<String, Verdict> backups, Map<String, Instant> made) {
 
     public Known {
         backups = Map.copyOf(backups);
+        made = Map.copyOf(made);
+    }
+
+    /** Without times. */
+    public Known(BackupKeep keep, Map<String, Verdict> backups) {
+        this(keep, backups, Map.of());
     }
 }

@@ -21,14 +21,21 @@ import java.util.stream.Collectors;
  *
  * <p>Whoever has a node's files can add snapshots with any time and any tags. So the rule uses only the time of arrival and the log,
  * and prefers the first backup of a period: one that is added later does not push it out.
+ *
+ * <p>The target's clock can be wrong too, and a copy of its folder can have lost the times. Where the log has another day for a backup,
+ * the rule is also applied to the log's times, and what either keeps stays.
  */
 public final class ThinningRule {
 
     /** Everything of this time stays, such as a backup that was made before a risky change. */
     public static final Duration RECENT = Duration.ofHours(24);
 
+    /** Periods expire only while backups are made: for so long after the newest one that is not recent. */
+    private static final Duration AGEING = RECENT.multipliedBy(2);
+
     private final Known known;
     private final Instant now;
+    private final Instant keepFrom;
     private final List<Arrival> backups;
     private final Map<String, Fate> fates = new LinkedHashMap<>();
 
@@ -40,11 +47,23 @@ public final class ThinningRule {
                 .toList();
         sorted.forEach(each -> fates.put(each.id(), verdict(each) == null ? Fate.UNKNOWN : Fate.REMOVE));
         backups = sorted.stream().filter(each -> verdict(each) != null).toList();
+        keepFrom = newest(backups, each -> !isRecent(each, now))
+                .map(each -> each.at().plus(AGEING))
+                .filter(now::isAfter)
+                .orElse(now);
     }
 
     /** The fate of each snapshot by its id, oldest first. Days, weeks from Monday and months are those of UTC. */
     public static Map<String, Fate> fates(List<Arrival> arrivals, Known known, Instant now) {
-        return new ThinningRule(arrivals, known, now).decide();
+        Map<String, Fate> fates = new ThinningRule(arrivals, known, now).decide();
+        List<Arrival> byLog = arrivals.stream().map(each -> byLog(each, known)).toList();
+        new ThinningRule(byLog, known, now).decide().forEach((id, fate) -> fates.replace(id, Fate.REMOVE, fate));
+        return fates;
+    }
+
+    private static Arrival byLog(Arrival arrival, Known known) {
+        Instant made = known.made().getOrDefault(arrival.id(), arrival.at());
+        return Duration.between(made, arrival.at()).abs().compareTo(RECENT) > 0 ? new Arrival(arrival.id(), made) : arrival;
     }
 
     /** A time that lies ahead is recent, too. */
@@ -76,7 +95,7 @@ public final class ThinningRule {
                         .atStartOfDay(ZoneOffset.UTC)
                         .toInstant()));
         byEnd.forEach((end, period) -> {
-            if (end.isAfter(now.minus(within))) {
+            if (end.isAfter(keepFrom.minus(within))) {
                 keep(best(period), why);
             }
         });

@@ -24,6 +24,7 @@ class ThinningRuleTest {
 
     private final List<Arrival> arrivals = new ArrayList<>();
     private final Map<String, Verdict> log = new HashMap<>();
+    private final Map<String, Instant> made = new HashMap<>();
 
     @Test
     void aYearOfDailyBackupsKeepsTheFirstOfEachMonthWeekAndDay() {
@@ -132,6 +133,49 @@ class ThinningRuleTest {
         assertThat(asItGoes.getFirst()).startsWith("2025-05");
     }
 
+    @Test
+    void aClockThatJumpsYearsAheadExpiresNextToNothing() {
+        year(Duration.ZERO, NOT_PROVEN);
+        List<String> good = kept(BackupKeep.DEFAULT, NOW.plus(Duration.ofDays(2)));
+        Instant wrong = Instant.parse("2036-02-07T12:00:00Z");
+        assertThat(kept(BackupKeep.DEFAULT, wrong)).containsAll(good);
+
+        for (int day = 1; day <= 2; day++) {
+            made.put(add(wrong.minus(Duration.ofDays(4 - day)), NOT_PROVEN), NOW.plus(Duration.ofHours(day)));
+        }
+        assertThat(kept(BackupKeep.DEFAULT, wrong)).containsAll(good.subList(0, good.size() - 1));
+    }
+
+    @Test
+    void aFolderThatWasCopiedWithoutItsTimesKeepsItsHistory() {
+        year(Duration.ZERO, NOT_PROVEN);
+        List<String> good = kept(BackupKeep.DEFAULT, NOW);
+
+        arrivals.forEach(each -> made.put(each.id(), each.at()));
+        arrivals.replaceAll(each -> new Arrival(each.id(), NOW.minus(Duration.ofHours(30))));
+
+        assertThat(kept(BackupKeep.DEFAULT, NOW)).containsAll(good).hasSizeLessThan(good.size() + 3);
+    }
+
+    @Test
+    void theNewestBackupStaysThoughItArrivedWhileTheClockWasBehind() {
+        year(Duration.ZERO, NOT_PROVEN);
+        String newest = add("2000-01-01T00:10:00Z", NOT_PROVEN);
+        made.put(newest, NOW.minusSeconds(60));
+
+        assertThat(kept(BackupKeep.DEFAULT, NOW)).contains(newest);
+    }
+
+    @Test
+    void falseTimesOnTheLogPushOutNone() {
+        year(Duration.ZERO, NOT_PROVEN);
+        List<String> good = kept(BackupKeep.DEFAULT, NOW);
+
+        arrivals.forEach(each -> made.put(each.id(), Instant.EPOCH));
+
+        assertThat(kept(BackupKeep.DEFAULT, NOW)).containsAll(good);
+    }
+
     private void year(Duration shift, Verdict verdict) {
         for (int day = 0; day < 365; day++) {
             add(NEW_YEAR.plus(Duration.ofDays(day)).plus(shift), verdict);
@@ -152,7 +196,7 @@ class ThinningRuleTest {
     }
 
     private Map<String, Fate> fates(BackupKeep keep, Instant now) {
-        return ThinningRule.fates(arrivals, new Known(keep, log), now);
+        return ThinningRule.fates(arrivals, new Known(keep, log, made), now);
     }
 
     private List<String> kept(BackupKeep keep, Instant now) {
