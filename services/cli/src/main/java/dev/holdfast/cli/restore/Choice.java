@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which backup is taken. Whoever has a node's files can add a snapshot to the target, so the log's word counts where there is one.
@@ -25,7 +26,7 @@ public record Choice(String id, boolean knownToLog, List<String> notes) {
             "No log vouches for this backup. Whoever had a node's files could have added it, with any "
                     + "time and any command. After an attack, take an older one with --before TIME or --backup ID, and check its data.";
 
-    /** What a person asked for; each may be null. */
+    /** What a person asked for; each may be null. Both are given only when an unfinished restore names the id. */
     public record Wish(String id, Instant before) {
 
         private boolean allows(Instant at) {
@@ -48,7 +49,13 @@ public record Choice(String id, boolean knownToLog, List<String> notes) {
             throw Failure.failed("the target has no backup of " + guest);
         }
         if (wish.id() != null) {
-            return named(guest, wish.id(), listed, known == null ? List.of() : known);
+            Choice choice = named(guest, wish.id(), listed, known == null ? List.of() : known);
+            if (!wish.allows(timeOf(choice, listed, known))) {
+                throw Failure.failed("the unfinished restore of %s is of backup %s, which is not from before %s. "
+                                .formatted(guest, Backup.shortId(choice.id()), BackupText.time(wish.before()))
+                        + "To take another one, name it with --backup ID. " + listing(guest));
+            }
+            return choice;
         }
         if (known != null) {
             return newestKnown(guest, wish, listed, known);
@@ -62,6 +69,13 @@ public record Choice(String id, boolean knownToLog, List<String> notes) {
                                 BackupText.time(wish.before()),
                                 BackupText.time(listed.getFirst().at()))));
         return new Choice(newest.id(), false, List.of(UNVOUCHED));
+    }
+
+    private static Instant timeOf(Choice choice, List<Archive.Listed> listed, List<Known> known) {
+        Stream<Instant> times = choice.knownToLog()
+                ? known.stream().filter(each -> each.id().equals(choice.id())).map(Known::at)
+                : listed.stream().filter(each -> each.id().equals(choice.id())).map(Archive.Listed::at);
+        return times.findFirst().orElseThrow();
     }
 
     private static Choice named(String guest, String digits, List<Archive.Listed> listed, List<Known> known) {

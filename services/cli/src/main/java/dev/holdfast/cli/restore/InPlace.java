@@ -62,7 +62,7 @@ public final class InPlace {
         note.ifPresent(_ -> site.screen()
                 .progress("Going on with the unfinished restore of " + name
                         + ". To take another backup, name it with --backup ID."));
-        return note.map(found -> new Choice.Wish(found.backup(), null)).orElse(wish);
+        return note.map(found -> new Choice.Wish(found.backup(), wish.before())).orElse(wish);
     }
 
     /** Whether a restore of the guest has got as far as stopping it on that node, and is not finished. */
@@ -88,10 +88,11 @@ public final class InPlace {
                     notes);
         }
         String id = backup.choice().id();
+        boolean isTaken;
         try (Staging staging = new Staging(site.node(), name)) {
             Optional<RestoreNote> before = unfinished();
             Rules untied = before.map(RestoreNote::untied).orElse(null);
-            boolean isTaken =
+            isTaken =
                     before.filter(note -> note.whole() && note.backup().equals(id))
                                     .isPresent()
                             && !staging.isWaiting();
@@ -110,7 +111,8 @@ public final class InPlace {
                 name,
                 node,
                 "%s runs on %s from %s.%nIts earlier data is kept there as the branch %s. See './holdfast replicas'."
-                        .formatted(name, node, backup.named(), Replacement.BRANCH),
+                                .formatted(name, node, backup.named(), Replacement.BRANCH)
+                        + (isTaken ? "%nThis run changed no data: it went on with an earlier restore.".formatted() : ""),
                 notes);
     }
 
@@ -121,7 +123,15 @@ public final class InPlace {
     /** A note counts only while the guest is tied: somebody may have finished by hand. */
     private static Optional<RestoreNote> unfinished(TargetNode node, GuestState guest) throws IOException {
         return Staging.note(node, guest.name())
-                .filter(note -> note.untied() != null && !note.untied().equals(rulesOf(guest)));
+                .filter(note -> note.untied() != null && isTied(rulesOf(guest), note.untied(), node.name()));
+    }
+
+    /** Whether these are rules that a restore gives. Any others are a person's. */
+    private static boolean isTied(Rules now, Rules untied, String node) {
+        boolean isPart = !now.allowed().isEmpty()
+                && (untied.allowed().isEmpty() || untied.allowed().containsAll(now.allowed()))
+                && now.preferred().equals(untied.preferred().stream().filter(now.allowed()::contains).toList());
+        return !now.equals(untied) && (isPart || now.equals(new Rules(List.of(node), List.of())));
     }
 
     private void stop(Staging staging, Rules untied, boolean wasTied) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.backup.archive.Archive;
 import dev.holdfast.cli.imports.TargetNode;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.guest.GuestSpec;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -118,9 +121,44 @@ class InPlaceTest {
 
         Files.writeString(cluster.row("shop"), "written since");
         cluster.reached.add("c");
-        assertThat(replace("newer").notes()).isEmpty();
+        Outcome again = replace("newer");
+        assertThat(again.notes()).isEmpty();
+        again.show(cluster.screen());
+        assertThat(cluster.said.toString()).contains("This run changed no data");
         assertThat(shop().spec()).isEqualTo(SHOP);
         assertThat(cluster.row("shop")).hasContent("written since");
+    }
+
+    @Test
+    void aRestoreThatWasFinishedByHandDoesNotComeBackWhenTheRulesChangeLater() throws Exception {
+        for (String nodes : List.of("{preferred: [a]}", "{allowed: [a, b], preferred: [a]}")) {
+            givenARunningGuestWithReplicas("a" + nodes.length());
+            cluster.silence("c");
+            replace("first");
+            cluster.reached.add("c");
+            GuestSpec later = SmallCluster.shop("nodes: " + nodes);
+            cluster.declare(later);
+
+            replace("newer");
+
+            assertThat(cluster.row("shop")).hasContent("newer");
+            assertThat(shop().spec()).isEqualTo(later);
+        }
+    }
+
+    @Test
+    void anUnfinishedRestoreDoesNotGoOnWithABackupThatIsNewerThanWasAskedFor() throws Exception {
+        givenARunningGuestWithReplicas("a");
+        cluster.silence("c");
+        replace("first");
+        InPlace inPlace = new InPlace(cluster.site(), "shop", NONE);
+        Instant made = Instant.ofEpochSecond(100);
+        List<Archive.Listed> listed = List.of(new Archive.Listed("first", made, made));
+
+        assertThat(Choice.of("shop", inPlace.resuming(new Choice.Wish(null, made.plusSeconds(1))), listed, null).id())
+                .isEqualTo("first");
+        Choice.Wish earlier = inPlace.resuming(new Choice.Wish(null, made.minusSeconds(1)));
+        assertThatThrownBy(() -> Choice.of("shop", earlier, listed, null)).hasMessageContaining("--backup ID");
     }
 
     @Test
