@@ -11,6 +11,7 @@ import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent.BackupFiled;
 import dev.holdfast.core.event.BackupEvent.MakeBackup;
+import dev.holdfast.core.event.GuestEvent.GuestUnanswering;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
 import java.io.IOException;
@@ -108,6 +109,7 @@ class BackupIT {
         assertThat(cluster.load().rowsAcknowledged()).isGreaterThan(rows);
         assertThat(cluster.load().check(PATIENCE).rowsLost()).isZero();
         assertThat(cluster.events(StartGuest.class)).hasSize(starts);
+        assertThat(cluster.events(GuestUnanswering.class)).isEmpty();
         assertThat(traces.leftOfProofs()).isEmpty();
         assertThat(cluster.holdfast(0, "backup", "proofs")).contains(Backup.shortId(newest().id()));
     }

@@ -53,14 +53,18 @@ class BackupKindsIT {
     }
 
     @Test
-    void onZfsABackupIsProvenInThePoolAndReplacesTheGuest() throws IOException {
+    void onZfsABackupIsProvenInThePoolAndOneOfTheStoppedGuestReplacesIt() throws IOException {
         try (TestCluster cluster =
                 TestCluster.withDatabaseOnZfs("pooled", INTERVAL, POOLS.pools().dataset())) {
             Path letter =
                     cluster.processes().folder().node(cluster.owner()).volumes().resolve("pooled/live/letter");
             backUpAndProve(cluster);
+            cluster.holdfast(0, "guest", "stop", "pooled");
+            cluster.await("it is stopped", Duration.ofMinutes(1), () -> cluster.guest().orElseThrow().runners().isEmpty());
             Files.writeString(letter, "before");
             cluster.holdfast(0, "backup", "now", "pooled");
+            cluster.holdfast(0, "guest", "start", "pooled");
+            cluster.awaitAnswering();
             Files.writeString(letter, "after");
 
             cluster.holdfast(0, "backup", "restore", "pooled", "--replace", "--why", "test");

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -25,11 +26,13 @@ final class KnownBackups {
         Map<String, Known> known = new HashMap<>();
         for (String guest : ledger.guests()) {
             Map<String, Verdict> backups = new HashMap<>();
+            Map<String, Instant> made = new HashMap<>();
             for (BackupLedger.Entry entry : ledger.backups(guest)) {
+                made.put(entry.backup().id(), entry.backup().at());
                 backups.put(
                         entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
             }
-            ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups)));
+            ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups, made)));
         }
         return known;
     }
@@ -38,10 +41,12 @@ final class KnownBackups {
     static Map<String, Known> in(Path file) {
         Map<String, Map<String, Verdict>> backups = new HashMap<>();
         Map<String, BackupKeep> keeps = new HashMap<>();
+        Map<String, Map<String, Instant>> made = new HashMap<>();
         try (InputStream in = Files.newInputStream(file)) {
             BackupListFile.read(in, file.toString(), line -> {
                 backups.computeIfAbsent(line.guest(), _ -> new HashMap<>())
                         .put(line.id(), Objects.requireNonNullElse(line.verdict(), Verdict.NOT_PROVEN));
+                made.computeIfAbsent(line.guest(), _ -> new HashMap<>()).put(line.id(), line.at());
                 if (line.keep() != null) {
                     keeps.put(line.guest(), line.keep());
                 }
@@ -52,7 +57,7 @@ final class KnownBackups {
                     + ". Write it on a node with './holdfast backup list --all -o json'");
         }
         Map<String, Known> known = new HashMap<>();
-        keeps.forEach((guest, keep) -> known.put(guest, new Known(keep, backups.get(guest))));
+        keeps.forEach((guest, keep) -> known.put(guest, new Known(keep, backups.get(guest), made.get(guest))));
         return known;
     }
 }

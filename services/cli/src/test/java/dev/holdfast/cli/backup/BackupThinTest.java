@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupThinTest {
 
     private static final String LINE = """
-            {"guest":"db","target":"vault","id":"%s","at":"2024-03-01T02:00:00Z","onLog":true,"verdict":%s,\
+            {"guest":"db","target":"vault","id":"%s","at":"%s","onLog":true,"verdict":%s,\
             "keep":{"dailyMs":0,"weeklyMs":0,"monthlyMs":0}}
             """;
 
@@ -39,7 +39,7 @@ class BackupThinTest {
             String id = ("" + day).repeat(64);
             Instant arrival = Instant.parse("2024-03-0" + day + "T02:00:00Z");
             Files.setLastModifiedTime(Files.createFile(snapshots.resolve(id)), FileTime.from(arrival));
-            known.append(LINE.formatted(id, day == 1 ? "\"proven\"" : null));
+            known.append(LINE.formatted(id, arrival, day == 1 ? "\"proven\"" : null));
         }
         Files.writeString(place.resolve("known.json"), known);
     }

@@ -50,7 +50,8 @@ class KnownBackupsTest {
                                         "good",
                                         Verdict.PROVEN,
                                         "rotten",
-                                        Verdict.FAILED))));
+                                        Verdict.FAILED),
+                                Map.of("untried", Instant.EPOCH, "good", Instant.EPOCH, "rotten", Instant.EPOCH))));
     }
 
     private void backUp(String guest, String id, Verdict... verdicts) {

@@ -90,7 +90,7 @@ public final class Unpacking {
         require(destinations.contains(path), entry, "its parent is not a directory named before it");
         try {
             switch (entry) {
-                case Directory directory -> Files.createDirectory(path);
+                case Directory _ -> Files.createDirectory(path);
                 case RegularFile file -> {
                     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                         write(file, channel);
