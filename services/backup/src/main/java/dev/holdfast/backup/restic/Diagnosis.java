@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 final class Diagnosis {
 
     private static final String DAMAGE = "ciphertext verification failed|is damaged|invalid data returned|hash does not match|wrong hash"
-            + "|not found in (repo|index)|contains errors|<(data|index)/\\w+> does not exist|Load\\(<(data|index)/.*(no such file|EOF|416)"
+            + "|not found in (repo|index)|contains errors|<(data|index)/\\w+> does not exist"
+            + "|Load\\(<(data|index)/.*(no such file|EOF|416)"
             + "|unexpected EOF|is too short|unable to load index|decompress|nonce is invalid";
 
     private final TargetTrouble trouble;
@@ -92,7 +93,8 @@ final class Diagnosis {
             return Optional.of(trouble.badCertificate());
         }
         Matcher network = Pattern.compile("no such host|no route to host|network is unreachable|i/o timeout|connection reset|broken pipe"
-                        + "|TLS handshake timeout|request timeout|HTTP response to HTTPS client|dial tcp.*|(?<=\": )EOF|\\(50[234]\\)")
+                        + "|TLS handshake timeout|request timeout|HTTP response to HTTPS client"
+                        + "|dial tcp.*|(?<=\": )EOF|\\(50[234]\\)")
                 .matcher(line.written());
         return network.find() ? Optional.of(trouble.unreachable(trouble.target().scrubbed(network.group()))) : Optional.empty();
     }
