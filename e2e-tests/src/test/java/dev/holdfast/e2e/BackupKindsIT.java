@@ -60,7 +60,10 @@ class BackupKindsIT {
                     cluster.processes().folder().node(cluster.owner()).volumes().resolve("pooled/live/letter");
             backUpAndProve(cluster);
             cluster.holdfast(0, "guest", "stop", "pooled");
-            cluster.await("it is stopped", Duration.ofMinutes(1), () -> cluster.guest().orElseThrow().runners().isEmpty());
+            cluster.await(
+                    "it is stopped",
+                    Duration.ofMinutes(1),
+                    () -> cluster.guest().orElseThrow().runners().isEmpty());
             Files.writeString(letter, "before");
             cluster.holdfast(0, "backup", "now", "pooled");
             cluster.holdfast(0, "guest", "start", "pooled");

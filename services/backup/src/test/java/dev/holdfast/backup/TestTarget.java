@@ -37,13 +37,14 @@ public final class TestTarget {
     /** The server's password, with characters that an address has to escape. */
     public static final String LOGIN_PASSWORD = "test-only/l@gin pass";
 
-    private static final String SALT = "9bWUpjtLXRX2vf3XoAP4zvRb+9LOFtgt44dIIF3lGeBqSPpWgxdMrlKJIKT57ZBm5OQgupbhJkQBiPaSbnecbw==";
+    private static final String SALT =
+            "9bWUpjtLXRX2vf3XoAP4zvRb+9LOFtgt44dIIF3lGeBqSPpWgxdMrlKJIKT57ZBm5OQgupbhJkQBiPaSbnecbw==";
     private static final String MASTER_KEY =
             "6fY2cgCELTJZCyoVqY9KV6KNw2lIhEomq4JvQgse0p0dSpeZ55mxLJjL7jZ46UCfrW3ZVeNg+snzAklcS/AE76XqVnSB8Ziea1wC/kpOnXojnf"
-            + "+ZieEMv10FGb0hCrZqLDXtXiuxV0a2+aHQZ+ow3s2YhJaWxyvYR4OCYmSAQUCPZybJBBJh53wGs9letDyzCYsm4UMXvoyaClDYjGltgQ==";
+                    + "+ZieEMv10FGb0hCrZqLDXtXiuxV0a2+aHQZ+ow3s2YhJaWxyvYR4OCYmSAQUCPZybJBBJh53wGs9letDyzCYsm4UMXvoyaClDYjGltgQ==";
     private static final String CONFIG =
             "mHmAMlq2dNr/w+eZ9FDvc51vY+tJMxvUJKla6GjTlUweBaTj9btj6pLYWtqeTbxaZKFBy/yH19tply6w1xekFiNl3GIEsmhpztEezj0i74T9Ih"
-            + "C496dUPBSKYrrBfl5xoSTIdhd7SuIi2mEkxOeE/D4TJLw7K/JsCs4pFVUG1DgQAGgeeTuS2sRedgqxI+oqIF8xMkOf99pFomA=";
+                    + "C496dUPBSKYrrBfl5xoSTIdhd7SuIi2mEkxOeE/D4TJLw7K/JsCs4pFVUG1DgQAGgeeTuS2sRedgqxI+oqIF8xMkOf99pFomA=";
 
     private static Server shared;
 
@@ -86,15 +87,22 @@ public final class TestTarget {
     public static void needTools() {
         for (String tool : List.of("restic", "rclone")) {
             Assumptions.assumeTrue(
-                    Stream.of(System.getenv("PATH").split(":")).anyMatch(place -> Files.isExecutable(Path.of(place, tool))),
+                    Stream.of(System.getenv("PATH").split(":"))
+                            .anyMatch(place -> Files.isExecutable(Path.of(place, tool))),
                     "no " + tool + " here: infra/ci/prepare installs it (apt-get install " + tool + ")");
         }
     }
 
     /** As a node has it: named vault, through the server. */
     public Target target() {
-        String login = "node:" + URLEncoder.encode(LOGIN_PASSWORD, StandardCharsets.UTF_8).replace("+", "%20");
-        return new Target("vault", "rest:" + server.url().replace("://", "://" + login + "@") + folder.getFileName(), PASSWORD, null, 0);
+        String login = "node:"
+                + URLEncoder.encode(LOGIN_PASSWORD, StandardCharsets.UTF_8).replace("+", "%20");
+        return new Target(
+                "vault",
+                "rest:" + server.url().replace("://", "://" + login + "@") + folder.getFileName(),
+                PASSWORD,
+                null,
+                0);
     }
 
     /** The same repositories with full rights. */
@@ -122,7 +130,12 @@ public final class TestTarget {
             for (String type : List.of("data", "index", "keys", "locks", "snapshots")) {
                 Files.createDirectories(root.resolve(type));
             }
-            Files.write(root.resolve("keys").resolve(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key))), key);
+            Files.write(
+                    root.resolve("keys")
+                            .resolve(HexFormat.of()
+                                    .formatHex(
+                                            MessageDigest.getInstance("SHA-256").digest(key))),
+                    key);
             Files.write(root.resolve("config"), Base64.getDecoder().decode(CONFIG));
         } catch (IOException | GeneralSecurityException failed) {
             throw new IllegalStateException(failed);
@@ -135,7 +148,8 @@ public final class TestTarget {
         static Server start(List<String> flags) throws IOException {
             Path root = Files.createTempDirectory("holdfast-test-target");
             // With its cache of objects, rclone would not notice what a test does to the folder.
-            List<String> command = new ArrayList<>(List.of("rclone", "serve", "restic", "--addr=127.0.0.1:0", "--cache-objects=false"));
+            List<String> command = new ArrayList<>(
+                    List.of("rclone", "serve", "restic", "--addr=127.0.0.1:0", "--cache-objects=false"));
             command.addAll(flags);
             command.addAll(List.of("--config=/dev/null", root.toString()));
             ProcessBuilder builder = new ProcessBuilder(ParentBound.detect().wrap(command)).redirectErrorStream(true);
@@ -153,7 +167,11 @@ public final class TestTarget {
                     WorkFolder.delete(root);
                 }));
                 Pattern serving = Pattern.compile("https?://127\\.0\\.0\\.1:\\d+/");
-                process.inputReader().lines().map(serving::matcher).filter(Matcher::find).forEach(found -> url.complete(found.group()));
+                process.inputReader()
+                        .lines()
+                        .map(serving::matcher)
+                        .filter(Matcher::find)
+                        .forEach(found -> url.complete(found.group()));
                 url.completeExceptionally(new IOException("rclone ended before it served"));
             } catch (IOException | UncheckedIOException failed) {
                 url.completeExceptionally(failed);

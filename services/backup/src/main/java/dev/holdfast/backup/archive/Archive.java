@@ -48,8 +48,15 @@ public final class Archive {
      * @param room bytes that a restore needs at its peak
      */
     public record Contents(
-            String id, GuestSpec spec, String cluster, String clusterId, Map<String, String> nodeAddresses, Instant dataAt, long files,
-            long bytes, long room) {}
+            String id,
+            GuestSpec spec,
+            String cluster,
+            String clusterId,
+            Map<String, String> nodeAddresses,
+            Instant dataAt,
+            long files,
+            long bytes,
+            long room) {}
 
     /**
      * What is to be backed up beside the files.
@@ -58,8 +65,14 @@ public final class Archive {
      * @param thorough read also files that look unchanged
      */
     public record Job(
-            GuestSpec spec, String cluster, String clusterId, Map<String, String> nodeAddresses, String node, Instant dataAt,
-            String parent, boolean thorough) {}
+            GuestSpec spec,
+            String cluster,
+            String clusterId,
+            Map<String, String> nodeAddresses,
+            String node,
+            Instant dataAt,
+            String parent,
+            boolean thorough) {}
 
     /** A name in a backup, as the guest saw it. The kind is file, folder, link or other. */
     public record Entry(String path, String kind, long bytes, int mode, Instant modified) {}
@@ -87,7 +100,8 @@ public final class Archive {
     }
 
     /** Backs the source up, which stays open. One at a time for a guest: it removes the locks of earlier ones. */
-    public Backup make(ReadableSnapshot source, Job job, Progress progress) throws BackupException, InterruptedException {
+    public Backup make(ReadableSnapshot source, Job job, Progress progress)
+            throws BackupException, InterruptedException {
         long began = System.nanoTime();
         String engine = Repository.engine();
         if (job.parent() == null) {
@@ -103,12 +117,22 @@ public final class Archive {
         String parent = hasParent.get() && !job.thorough() ? job.parent() : null;
         repository.removeSharedLocks();
         try {
-            Making.Made made = new Making(repository, guest, source, job, progress).run(work.resolve("making").resolve(guest), parent);
+            Making.Made made = new Making(repository, guest, source, job, progress)
+                    .run(work.resolve("making").resolve(guest), parent);
             Repository.Summary summary = made.summary();
             return new Backup(
-                    summary.id(), target.name(), job.node(), source.snapshot().snapshot(), job.dataAt(),
-                    Instant.now().truncatedTo(ChronoUnit.MILLIS), made.description().files(), made.description().bytes(), summary.added(),
-                    isFirst.get(), Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS), engine,
+                    summary.id(),
+                    target.name(),
+                    job.node(),
+                    source.snapshot().snapshot(),
+                    job.dataAt(),
+                    Instant.now().truncatedTo(ChronoUnit.MILLIS),
+                    made.description().files(),
+                    made.description().bytes(),
+                    summary.added(),
+                    isFirst.get(),
+                    Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS),
+                    engine,
                     summary.remarks());
         } catch (IOException unreadable) {
             endIfInterrupted();
@@ -140,8 +164,15 @@ public final class Archive {
         try {
             Description description = description(chosen, all);
             return new Contents(
-                    chosen, description.spec(), description.cluster(), description.clusterId(), description.nodeAddresses(),
-                    description.dataAt(), description.files(), description.bytes(), description.room());
+                    chosen,
+                    description.spec(),
+                    description.cluster(),
+                    description.clusterId(),
+                    description.nodeAddresses(),
+                    description.dataAt(),
+                    description.files(),
+                    description.bytes(),
+                    description.room());
         } catch (SnapshotDamaged damaged) {
             throw failure(chosen, damaged);
         }
@@ -167,7 +198,8 @@ public final class Archive {
     }
 
     /** Writes one regular file to a new file, with its holes. It follows no link. */
-    public void get(Contents backup, String path, Path to, Progress progress) throws BackupException, InterruptedException {
+    public void get(Contents backup, String path, Path to, Progress progress)
+            throws BackupException, InterruptedException {
         VolumePath wanted = VolumePath.of(path);
         browse(backup, to.toAbsolutePath().getParent(), browsing -> browsing.get(wanted, to, progress));
     }
@@ -201,13 +233,20 @@ public final class Archive {
 
     private String find(String id, List<ResticSnapshot> all) throws BackupException {
         String start = id.toLowerCase(Locale.ROOT);
-        List<String> found = all.stream().filter(Tags::isBackup).map(ResticSnapshot::id).filter(each -> each.startsWith(start)).toList();
+        List<String> found = all.stream()
+                .filter(Tags::isBackup)
+                .map(ResticSnapshot::id)
+                .filter(each -> each.startsWith(start))
+                .toList();
         if (found.size() == 1) {
             return found.getFirst();
         }
-        throw new BackupException(Kind.OTHER, found.isEmpty()
-                ? "Target %s has no backup '%s' of %s. List them with: holdfast backup list %s".formatted(target.name(), id, guest, guest)
-                : "%d backups of %s begin with '%s'. Give more digits.".formatted(found.size(), guest, id));
+        throw new BackupException(
+                Kind.OTHER,
+                found.isEmpty()
+                        ? "Target %s has no backup '%s' of %s. List them with: holdfast backup list %s"
+                                .formatted(target.name(), id, guest, guest)
+                        : "%d backups of %s begin with '%s'. Give more digits.".formatted(found.size(), guest, id));
     }
 
     /** Other damage is not passed over: whoever opens the backup hears of it. */
@@ -225,7 +264,8 @@ public final class Archive {
         return known != null ? known : description(backup.id(), repository.snapshots());
     }
 
-    private Description description(String id, List<ResticSnapshot> all) throws SnapshotDamaged, BackupException, InterruptedException {
+    private Description description(String id, List<ResticSnapshot> all)
+            throws SnapshotDamaged, BackupException, InterruptedException {
         if (opened.containsKey(id)) {
             return opened.get(id);
         }
@@ -255,13 +295,17 @@ public final class Archive {
         String backup = Backup.shortId(id) + " of " + guest;
         if (failed instanceof SnapshotDamaged) {
             String state = failed instanceof Incomplete ? "incomplete" : "damaged";
-            return new BackupException(Kind.DAMAGED, "Backup " + backup + " is " + state + ": " + describe(failed) + ". Use another one.");
+            return new BackupException(
+                    Kind.DAMAGED, "Backup " + backup + " is " + state + ": " + describe(failed) + ". Use another one.");
         }
-        return new BackupException(Kind.OTHER, "Cannot write the files of backup " + backup + ": " + describe(failed) + ".");
+        return new BackupException(
+                Kind.OTHER, "Cannot write the files of backup " + backup + ": " + describe(failed) + ".");
     }
 
     static String describe(IOException failure) {
-        return failure instanceof FileAlreadyExistsException there ? "'" + there.getFile() + "' exists" : Failure.describe(failure);
+        return failure instanceof FileAlreadyExistsException there
+                ? "'" + there.getFile() + "' exists"
+                : Failure.describe(failure);
     }
 
     private static void endIfInterrupted() throws InterruptedException {

@@ -47,7 +47,8 @@ final class Browsing {
         this.scratch = scratch;
     }
 
-    void entries(VolumePath path, boolean recursive, Consumer<Entry> each) throws IOException, BackupException, InterruptedException {
+    void entries(VolumePath path, boolean recursive, Consumer<Entry> each)
+            throws IOException, BackupException, InterruptedException {
         Predicate<String> wanted = name -> name.equals(path.text()) || path.contains(name, recursive);
         AtomicBoolean found = new AtomicBoolean();
         Consumer<Entry> shown = entry -> {
@@ -61,7 +62,10 @@ final class Browsing {
         } else {
             listFiles(path, recursive, wanted, shown);
         }
-        description.devices().stream().filter(device -> wanted.test(device.file())).map(this::entry).forEach(shown);
+        description.devices().stream()
+                .filter(device -> wanted.test(device.file()))
+                .map(this::entry)
+                .forEach(shown);
         if (!found.get()) {
             throw notFound(path);
         }
@@ -71,7 +75,8 @@ final class Browsing {
             throws BackupException, InterruptedException {
         String root = description.root();
         VolumePath from = path.passable();
-        List<String> arguments = recursive || !from.equals(path) ? List.of("--recursive", from.below(root)) : List.of(from.below(root));
+        List<String> arguments =
+                recursive || !from.equals(path) ? List.of("--recursive", from.below(root)) : List.of(from.below(root));
         Node.list(repository, id, arguments, node -> {
             if ((node.path() + "/").startsWith(root + "/")) {
                 String name = node.path().equals(root) ? "" : node.path().substring(root.length() + 1);
@@ -91,7 +96,8 @@ final class Browsing {
     }
 
     private static Entry entry(ManifestFile.Item item) {
-        return new Entry(item.path(), item.kind().name().toLowerCase(Locale.ROOT), item.bytes(), item.mode(), item.modified());
+        return new Entry(
+                item.path(), item.kind().name().toLowerCase(Locale.ROOT), item.bytes(), item.mode(), item.modified());
     }
 
     private Entry entry(Device device) {
@@ -115,16 +121,26 @@ final class Browsing {
         }
     }
 
-    private Entry fetch(VolumePath path, FileChannel to, Progress progress) throws IOException, BackupException, InterruptedException {
-        Optional<Device> device = description.devices().stream().filter(each -> each.file().equals(path.text())).findFirst();
+    private Entry fetch(VolumePath path, FileChannel to, Progress progress)
+            throws IOException, BackupException, InterruptedException {
+        Optional<Device> device = description.devices().stream()
+                .filter(each -> each.file().equals(path.text()))
+                .findFirst();
         if (device.isPresent()) {
-            SparseOutput.fetch(repository, device.get().snapshot(), "/" + path.text(), device.get().bytes(), to, progress);
+            SparseOutput.fetch(
+                    repository,
+                    device.get().snapshot(),
+                    "/" + path.text(),
+                    device.get().bytes(),
+                    to,
+                    progress);
             return entry(device.get());
         }
         return description.layout() == Layout.PARTS ? fetchParts(path, to, progress) : fetchFile(path, to, progress);
     }
 
-    private Entry fetchParts(VolumePath path, FileChannel to, Progress progress) throws IOException, BackupException, InterruptedException {
+    private Entry fetchParts(VolumePath path, FileChannel to, Progress progress)
+            throws IOException, BackupException, InterruptedException {
         ManifestFile manifest = manifest();
         List<ManifestFile.Item> items = new ArrayList<>();
         manifest.list(path.text()::equals, items::add);
@@ -138,7 +154,8 @@ final class Browsing {
         return entry;
     }
 
-    private Entry fetchFile(VolumePath path, FileChannel to, Progress progress) throws IOException, BackupException, InterruptedException {
+    private Entry fetchFile(VolumePath path, FileChannel to, Progress progress)
+            throws IOException, BackupException, InterruptedException {
         List<Entry> found = new ArrayList<>();
         listFiles(path, false, path.text()::equals, found::add);
         Entry entry = oneFile(path, found);
@@ -151,7 +168,10 @@ final class Browsing {
         int top = RestoredFolder.bytesOf(scratch).length();
         try (Stream<Path> fetched = Files.walk(scratch)) {
             Path file = fetched.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
-                    .filter(each -> VolumePath.ofBytes(RestoredFolder.bytesOf(each).substring(top)).text().equals(wanted))
+                    .filter(each -> VolumePath.ofBytes(
+                                    RestoredFolder.bytesOf(each).substring(top))
+                            .text()
+                            .equals(wanted))
                     .findFirst()
                     .orElseThrow(() -> new SnapshotDamaged("'" + path.text() + "' did not come back"));
             SparseOutput.copy(file, entry.bytes(), to, progress);
@@ -168,8 +188,10 @@ final class Browsing {
             throw notFound(path);
         }
         if (found.size() > 1) {
-            throw new BackupException(Kind.OTHER, found.size() + " names read as '" + path.text() + "', because they are not UTF-8."
-                    + " Restore the whole backup into a folder.");
+            throw new BackupException(
+                    Kind.OTHER,
+                    found.size() + " names read as '" + path.text() + "', because they are not UTF-8."
+                            + " Restore the whole backup into a folder.");
         }
         Entry entry = found.getFirst();
         if (!entry.kind().equals(FILE)) {
@@ -181,6 +203,8 @@ final class Browsing {
 
     private BackupException notFound(VolumePath path) {
         return new BackupException(
-                Kind.OTHER, "Backup " + Backup.shortId(id) + " has no '" + path.text() + "'. List its files with: holdfast backup ls");
+                Kind.OTHER,
+                "Backup " + Backup.shortId(id) + " has no '" + path.text()
+                        + "'. List its files with: holdfast backup ls");
     }
 }

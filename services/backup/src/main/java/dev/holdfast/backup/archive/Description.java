@@ -31,8 +31,17 @@ import java.util.regex.Pattern;
  * @param counts the stored ones are those below {@code /volume}; devices are in none of them
  */
 record Description(
-        String yaml, List<String> command, String cluster, String clusterId, Map<String, String> nodeAddresses, String node,
-        Instant dataAt, Layout layout, String folder, Counts counts, List<Device> devices) {
+        String yaml,
+        List<String> command,
+        String cluster,
+        String clusterId,
+        Map<String, String> nodeAddresses,
+        String node,
+        Instant dataAt,
+        Layout layout,
+        String folder,
+        Counts counts,
+        List<Device> devices) {
 
     static final String FILE = "holdfast.json";
     static final String VOLUME = "volume";
@@ -47,6 +56,7 @@ record Description(
     private static final long LARGEST_NUMBER = 1L << 50;
     /** What a file system may take for a name beyond its data. */
     private static final long ROOM_PER_NAME = 4096;
+
     private static final long SPARE_ROOM = 1024 * 1024;
 
     /**
@@ -67,8 +77,10 @@ record Description(
 
     /** Parts are deleted as they are used, so they count once. */
     long room() {
-        return counts.storedBytes() + devices.stream().mapToLong(Device::data).sum()
-                + (counts.names() + (layout == Layout.PARTS ? counts.storedFiles() : 0)) * ROOM_PER_NAME + SPARE_ROOM;
+        return counts.storedBytes()
+                + devices.stream().mapToLong(Device::data).sum()
+                + (counts.names() + (layout == Layout.PARTS ? counts.storedFiles() : 0)) * ROOM_PER_NAME
+                + SPARE_ROOM;
     }
 
     /** Where the files or the parts are in the snapshot. */
@@ -80,20 +92,33 @@ record Description(
         return switch (GuestSpecFile.parse("guest.yaml", yaml, command)) {
             case GuestSpecReading.Accepted accepted -> accepted.spec();
             // Only the field: its value may be a secret.
-            case GuestSpecReading.Refused refused -> throw new BackupException(Kind.OTHER, "This release cannot read the field '"
-                    + refused.problems().getFirst().field() + "' of the backup's guest.yaml. Use the release that made the backup.");
+            case GuestSpecReading.Refused refused ->
+                throw new BackupException(
+                        Kind.OTHER,
+                        "This release cannot read the field '"
+                                + refused.problems().getFirst().field()
+                                + "' of the backup's guest.yaml. Use the release that made the backup.");
         };
     }
 
     byte[] encode() throws IOException {
-        ObjectNode json = JSON.createObjectNode().put("version", VERSION).put("cluster", cluster).put("clusterId", clusterId);
+        ObjectNode json = JSON.createObjectNode()
+                .put("version", VERSION)
+                .put("cluster", cluster)
+                .put("clusterId", clusterId);
         new TreeMap<>(nodeAddresses).forEach(json.putObject("nodeAddresses")::put);
-        json.put("node", node).put("dataAt", dataAt.toString()).put("layout", layout.name().toLowerCase(Locale.ROOT)).put("folder", folder);
+        json.put("node", node)
+                .put("dataAt", dataAt.toString())
+                .put("layout", layout.name().toLowerCase(Locale.ROOT))
+                .put("folder", folder);
         json.put("names", counts.names()).put("files", counts.files()).put("bytes", counts.bytes());
         json.put("storedFiles", counts.storedFiles()).put("storedBytes", counts.storedBytes());
         ArrayNode list = json.putArray("devices");
         for (Device device : devices) {
-            list.addObject().put("file", device.file()).put("snapshot", device.snapshot()).put("bytes", device.bytes())
+            list.addObject()
+                    .put("file", device.file())
+                    .put("snapshot", device.snapshot())
+                    .put("bytes", device.bytes())
                     .put("data", device.data());
         }
         command.forEach(json.putArray("command")::add);
@@ -108,24 +133,39 @@ record Description(
             throw new SnapshotDamaged(FILE + " is not JSON");
         }
         if (number(json, "version") > VERSION) {
-            throw new BackupException(Kind.OTHER, "A newer release of Holdfast made this backup. Use that release to read it.");
+            throw new BackupException(
+                    Kind.OTHER, "A newer release of Holdfast made this backup. Use that release to read it.");
         }
         List<String> command = new ArrayList<>();
         json.path("command").forEach(word -> command.add(word.asText()));
         Map<String, String> addresses = new TreeMap<>();
-        json.path("nodeAddresses").properties().forEach(each -> addresses.put(each.getKey(), each.getValue().asText()));
+        json.path("nodeAddresses")
+                .properties()
+                .forEach(each -> addresses.put(each.getKey(), each.getValue().asText()));
         List<Device> devices = new ArrayList<>();
         for (JsonNode each : json.path("devices")) {
-            devices.add(new Device(text(each, "file", NAME), text(each, "snapshot", ID), number(each, "bytes"), number(each, "data")));
+            devices.add(new Device(
+                    text(each, "file", NAME), text(each, "snapshot", ID), number(each, "bytes"), number(each, "data")));
         }
         Counts counts = new Counts(
-                number(json, "names"), number(json, "files"), number(json, "bytes"), number(json, "storedFiles"),
+                number(json, "names"),
+                number(json, "files"),
+                number(json, "bytes"),
+                number(json, "storedFiles"),
                 number(json, "storedBytes"));
         try {
             return new Description(
-                    json.path("spec").asText(), command, json.path("cluster").textValue(), json.path("clusterId").textValue(), addresses,
-                    json.path("node").textValue(), Instant.parse(json.path("dataAt").asText()),
-                    Layout.valueOf(json.path("layout").asText().toUpperCase(Locale.ROOT)), text(json, "folder", NAME), counts, devices);
+                    json.path("spec").asText(),
+                    command,
+                    json.path("cluster").textValue(),
+                    json.path("clusterId").textValue(),
+                    addresses,
+                    json.path("node").textValue(),
+                    Instant.parse(json.path("dataAt").asText()),
+                    Layout.valueOf(json.path("layout").asText().toUpperCase(Locale.ROOT)),
+                    text(json, "folder", NAME),
+                    counts,
+                    devices);
         } catch (DateTimeParseException | IllegalArgumentException wrong) {
             throw new SnapshotDamaged(FILE + " has no valid 'dataAt' or 'layout'");
         }

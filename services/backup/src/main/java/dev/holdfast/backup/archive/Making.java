@@ -67,17 +67,33 @@ final class Making {
         if (!Description.isName(name)) {
             throw new IOException("the name of the folder " + folder + " may have only letters, digits and . _ + -");
         }
-        Counts counts = parts ? ManifestFile.open(folder.resolve(Description.MANIFEST)).counts() : FileCount.of(source, progress);
+        Counts counts = parts
+                ? ManifestFile.open(folder.resolve(Description.MANIFEST)).counts()
+                : FileCount.of(source, progress);
         source.requireIntact();
         Description description = new Description(
-                GuestSpecText.yaml(job.spec()), job.spec().command(), job.cluster(), job.clusterId(), job.nodeAddresses(), job.node(),
-                job.dataAt(), source.layout(), name, counts, devices());
+                GuestSpecText.yaml(job.spec()),
+                job.spec().command(),
+                job.cluster(),
+                job.clusterId(),
+                job.nodeAddresses(),
+                job.node(),
+                job.dataAt(),
+                source.layout(),
+                name,
+                counts,
+                devices());
         try {
             long own = prepare(stage, parts ? folder : folder.getParent(), description);
             Summary summary = store(stage, description, parent);
             requireWhole(summary, counts.storedFiles() + 2, counts.storedBytes() + own);
             return new Made(
-                    new Summary(summary.id(), summary.files(), summary.bytes(), summary.added() + addedByDevices, summary.remarks()),
+                    new Summary(
+                            summary.id(),
+                            summary.files(),
+                            summary.bytes(),
+                            summary.added() + addedByDevices,
+                            summary.remarks()),
                     description);
         } catch (BackupException failed) {
             if (failed.kind() == Kind.SOURCE) {
@@ -98,7 +114,8 @@ final class Making {
     private static long prepare(Path stage, Path volume, Description description) throws BackupException {
         try {
             RestoredFolder.delete(stage);
-            Files.createDirectories(stage, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    stage, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.createSymbolicLink(stage.resolve(Description.VOLUME), volume);
             return write(stage.resolve(SPEC), description.yaml().getBytes(StandardCharsets.UTF_8))
                     + write(stage.resolve(Description.FILE), description.encode());
@@ -109,11 +126,15 @@ final class Making {
 
     /** The specification may hold secrets, and restic gives the mode back. */
     private static long write(Path file, byte[] bytes) throws IOException {
-        Files.write(Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), bytes);
+        Files.write(
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+                bytes);
         return bytes.length;
     }
 
-    private Summary store(Path stage, Description description, String parent) throws BackupException, InterruptedException {
+    private Summary store(Path stage, Description description, String parent)
+            throws BackupException, InterruptedException {
         try {
             return repository.backup(stage, arguments(description, parent), progress);
         } catch (BackupException failed) {
@@ -162,20 +183,28 @@ final class Making {
             problem = Archive.describe(taken);
         }
         if (problem != null) {
-            throw unreadable(guest, problem + (summary.remarks().isBlank() ? "" : " (" + summary.remarks().strip() + ")"));
+            throw unreadable(
+                    guest,
+                    problem
+                            + (summary.remarks().isBlank()
+                                    ? ""
+                                    : " (" + summary.remarks().strip() + ")"));
         }
     }
 
     static BackupException unreadable(String guest, String problem) {
-        return new BackupException(Kind.SOURCE, "The replica of " + guest + " could not be read whole: " + problem
-                + ". This backup does not count. If it happens again, check the storage of this node.");
+        return new BackupException(
+                Kind.SOURCE,
+                "The replica of " + guest + " could not be read whole: " + problem
+                        + ". This backup does not count. If it happens again, check the storage of this node.");
     }
 
     /** Without the note the snapshot is listed, and refused when it is opened. */
     private void leaveNote(BackupException failure) throws InterruptedException {
         byte[] note = "The backup with this run's tag failed.\n".getBytes(StandardCharsets.UTF_8);
         try {
-            repository.backupStream("failed.txt", flags(Tags.FAILED), note.length, out -> out.write(note), Progress.NONE);
+            repository.backupStream(
+                    "failed.txt", flags(Tags.FAILED), note.length, out -> out.write(note), Progress.NONE);
         } catch (BackupException too) {
             failure.addSuppressed(too);
         }
@@ -189,7 +218,11 @@ final class Making {
                 long length = device.size();
                 long[] data = new long[1];
                 Summary summary = repository.backupStream(
-                        file, flags(Tags.DEVICE), length, out -> data[0] = copy(Channels.newInputStream(device), length, out), progress);
+                        file,
+                        flags(Tags.DEVICE),
+                        length,
+                        out -> data[0] = copy(Channels.newInputStream(device), length, out),
+                        progress);
                 addedByDevices += summary.added();
                 devices.add(new Device(file, summary.id(), length, data[0]));
             }

@@ -35,7 +35,10 @@ record Node(String path, String type, long bytes, long goMode, String mtime) {
             JsonNode json = parse(line);
             if (json.has("path")) {
                 each.accept(new Node(
-                        json.path("path").asText(), json.path("type").asText(), json.path("size").asLong(), json.path("mode").asLong(),
+                        json.path("path").asText(),
+                        json.path("type").asText(),
+                        json.path("size").asLong(),
+                        json.path("mode").asLong(),
                         json.path("mtime").asText()));
             } else if (json.has("tree")) {
                 found.set(true);
@@ -75,7 +78,8 @@ record Node(String path, String type, long bytes, long goMode, String mtime) {
             case "symlink" -> "link";
             default -> "other";
         };
-        long special = (goMode >> GO_SETUID & 1) << 11 | (goMode >> GO_SETGID & 1) << 10 | (goMode >> GO_STICKY & 1) << 9;
+        long special =
+                (goMode >> GO_SETUID & 1) << 11 | (goMode >> GO_SETGID & 1) << 10 | (goMode >> GO_STICKY & 1) << 9;
         return new Archive.Entry(name, kind, bytes, (int) (special | goMode & 0777), modified());
     }
 

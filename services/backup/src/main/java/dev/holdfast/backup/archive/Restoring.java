@@ -40,25 +40,34 @@ final class Restoring {
         try (RestoredFolder restored = RestoredFolder.begin(folder)) {
             requireRoom(folder, description.room());
             Counts counts = description.counts();
-            repository.restore(id, restored.scratch(), List.of("--include", "/" + Description.VOLUME), counts.storedBytes(), progress);
+            repository.restore(
+                    id,
+                    restored.scratch(),
+                    List.of("--include", "/" + Description.VOLUME),
+                    counts.storedBytes(),
+                    progress);
             for (Device device : description.devices()) {
                 try (FileChannel image = create(folder.resolve(device.file()))) {
-                    SparseOutput.fetch(repository, device.snapshot(), "/" + device.file(), device.bytes(), image, progress);
+                    SparseOutput.fetch(
+                            repository, device.snapshot(), "/" + device.file(), device.bytes(), image, progress);
                 }
             }
             Path volume = restored.scratch().resolve(Description.VOLUME);
             Path data = volume.resolve(description.folder());
             if (description.layout() == Layout.FILES) {
-                restored.adopt(data, counts.files(), counts.bytes(), done -> progress.at("checking", done, counts.bytes()));
+                restored.adopt(
+                        data, counts.files(), counts.bytes(), done -> progress.at("checking", done, counts.bytes()));
             } else {
-                new Unpacking(data, done -> progress.at("checking", done, counts.bytes())).all(manifest(volume), restored);
+                new Unpacking(data, done -> progress.at("checking", done, counts.bytes()))
+                        .all(manifest(volume), restored);
             }
         }
     }
 
     private ManifestFile manifest(Path volume) throws IOException {
         Path file = volume.resolve(Description.MANIFEST);
-        if (!Files.isDirectory(volume, LinkOption.NOFOLLOW_LINKS) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (!Files.isDirectory(volume, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new SnapshotDamaged("it has no manifest");
         }
         ManifestFile manifest = ManifestFile.open(file);
@@ -71,15 +80,18 @@ final class Restoring {
     /** A new file that only its owner may read. */
     static FileChannel create(Path file) throws IOException {
         return FileChannel.open(
-                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
     private static void requireRoom(Path folder, long bytes) throws IOException, BackupException {
         long free = Files.getFileStore(folder).getUsableSpace();
         if (free < bytes) {
-            throw new BackupException(Kind.OTHER, "The restore needs %d MB in %s, and %d MB are free. Free some, or restore elsewhere."
-                    .formatted(Math.ceilDiv(bytes, 1_000_000), folder, free / 1_000_000));
+            throw new BackupException(
+                    Kind.OTHER,
+                    "The restore needs %d MB in %s, and %d MB are free. Free some, or restore elsewhere."
+                            .formatted(Math.ceilDiv(bytes, 1_000_000), folder, free / 1_000_000));
         }
     }
 }

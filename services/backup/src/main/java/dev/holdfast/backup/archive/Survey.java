@@ -78,8 +78,8 @@ final class Survey {
     Optional<String> difference(Description description) {
         Counts wanted = description.counts();
         if (files != wanted.storedFiles() || bytes != wanted.storedBytes()) {
-            return Optional.of(
-                    "it has %d files with %d bytes, not %d with %d".formatted(files, bytes, wanted.storedFiles(), wanted.storedBytes()));
+            return Optional.of("it has %d files with %d bytes, not %d with %d"
+                    .formatted(files, bytes, wanted.storedFiles(), wanted.storedBytes()));
         }
         return description.layout() == Layout.FILES && names != wanted.names()
                 ? Optional.of("it has " + names + " names, not " + wanted.names())

@@ -14,6 +14,7 @@ public final class Tags {
     static final String FAILED = "holdfast-failed";
     /** The same on all snapshots of one attempt. */
     static final String RUN = "run=";
+
     static final String DATA_AT = "data=";
     static final String NEEDS = "needs=";
 
@@ -30,13 +31,19 @@ public final class Tags {
     }
 
     static List<String> values(ResticSnapshot snapshot, String prefix) {
-        return snapshot.tags().stream().filter(tag -> tag.startsWith(prefix)).map(tag -> tag.substring(prefix.length())).toList();
+        return snapshot.tags().stream()
+                .filter(tag -> tag.startsWith(prefix))
+                .map(tag -> tag.substring(prefix.length()))
+                .toList();
     }
 
     /** The snapshot's own time if no tag says it. */
     static Instant dataAt(ResticSnapshot snapshot) {
         try {
-            return values(snapshot, DATA_AT).stream().findFirst().map(Instant::parse).orElse(snapshot.time());
+            return values(snapshot, DATA_AT).stream()
+                    .findFirst()
+                    .map(Instant::parse)
+                    .orElse(snapshot.time());
         } catch (DateTimeParseException notOurs) {
             return snapshot.time();
         }

@@ -20,14 +20,17 @@ record VolumePath(String text) {
 
     private static final char UNKNOWN = '\uFFFD';
     /** Java encodes the arguments of a process by the locale. */
-    private static final boolean UTF_8_ARGUMENTS = StandardCharsets.UTF_8.name().equals(System.getProperty("sun.jnu.encoding"));
+    private static final boolean UTF_8_ARGUMENTS =
+            StandardCharsets.UTF_8.name().equals(System.getProperty("sun.jnu.encoding"));
 
     /** As a person wrote it; null is the top. */
     static VolumePath of(String written) throws BackupException {
-        List<String> names =
-                Arrays.stream((written == null ? "" : written).split("/")).filter(name -> !name.isEmpty() && !name.equals(".")).toList();
+        List<String> names = Arrays.stream((written == null ? "" : written).split("/"))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
+                .toList();
         if (names.contains("..")) {
-            throw new BackupException(Kind.OTHER, "'" + written + "' has '..' in it. Give the path from the top of the volume.");
+            throw new BackupException(
+                    Kind.OTHER, "'" + written + "' has '..' in it. Give the path from the top of the volume.");
         }
         return new VolumePath(String.join("/", names));
     }
@@ -37,7 +40,9 @@ record VolumePath(String text) {
         ByteBuffer in = ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1));
         CharBuffer out = CharBuffer.allocate(bytes.length());
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        for (CoderResult result = decoder.decode(in, out, true); result.isError(); result = decoder.decode(in, out, true)) {
+        for (CoderResult result = decoder.decode(in, out, true);
+                result.isError();
+                result = decoder.decode(in, out, true)) {
             in.get();
             out.put(UNKNOWN);
         }
@@ -47,7 +52,9 @@ record VolumePath(String text) {
     /** Whether the other path is in this folder: directly, or at any depth. */
     boolean contains(String other, boolean recursive) {
         String prefix = text.isEmpty() ? "" : text + "/";
-        return other.length() > prefix.length() && other.startsWith(prefix) && (recursive || other.indexOf('/', prefix.length()) < 0);
+        return other.length() > prefix.length()
+                && other.startsWith(prefix)
+                && (recursive || other.indexOf('/', prefix.length()) < 0);
     }
 
     /** This path if restic can be given it exactly, or else the nearest folder above it that it can. */

@@ -51,7 +51,10 @@ public final class Catalogue {
         }
         if (!store.ids(NAME, "keys", _ -> true, 1).isEmpty()) {
             throw new TargetTrouble(target)
-                    .of(Kind.DAMAGED, "has only a part of " + NAME + ". Move that folder away at the target, then repeat the command");
+                    .of(
+                            Kind.DAMAGED,
+                            "has only a part of " + NAME
+                                    + ". Move that folder away at the target, then repeat the command");
         }
         repository.init();
         return true;
@@ -79,7 +82,8 @@ public final class Catalogue {
         if (!repository.hasSnapshot(guest, TAG)) {
             make(guest);
             byte[] text = (guest + "\n").getBytes(StandardCharsets.UTF_8);
-            repository.backupStream(TAG, List.of("--host", guest, "--tag", TAG), text.length, out -> out.write(text), Progress.NONE);
+            repository.backupStream(
+                    TAG, List.of("--host", guest, "--tag", TAG), text.length, out -> out.write(text), Progress.NONE);
         }
     }
 
@@ -91,7 +95,9 @@ public final class Catalogue {
     public boolean renew(String guest) throws BackupException, InterruptedException {
         if (!guests().contains(guest)) {
             throw new TargetTrouble(target)
-                    .of(Kind.NO_REPOSITORY, "never had backups of " + guest + ". A guest's first backup makes its repository");
+                    .of(
+                            Kind.NO_REPOSITORY,
+                            "never had backups of " + guest + ". A guest's first backup makes its repository");
         }
         return make(guest);
     }
@@ -119,7 +125,9 @@ public final class Catalogue {
     }
 
     private void copy(TargetStore store, String file, String guest) throws BackupException, InterruptedException {
-        store.add(guest + "/" + file, store.read(NAME + "/" + file).orElseThrow(() -> new TargetTrouble(target).noRepository(NAME)));
+        store.add(
+                guest + "/" + file,
+                store.read(NAME + "/" + file).orElseThrow(() -> new TargetTrouble(target).noRepository(NAME)));
     }
 
     private static boolean exists(TargetStore store, String name) throws BackupException, InterruptedException {

@@ -18,7 +18,8 @@ import javax.net.ssl.TrustManagerFactory;
 /** The certificates that a target's file names. */
 final class Certificates {
 
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\\s]*)-----END CERTIFICATE-----");
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\\s]*)-----END CERTIFICATE-----");
 
     private Certificates() {}
 
@@ -27,7 +28,8 @@ final class Certificates {
         String pem = BLOCK.matcher(text)
                 .results()
                 .map(block -> "-----BEGIN CERTIFICATE-----\n"
-                        + block.group(1).replaceAll("\\s", "").replaceAll(".{1,64}", "$0\n") + "-----END CERTIFICATE-----\n")
+                        + block.group(1).replaceAll("\\s", "").replaceAll(".{1,64}", "$0\n")
+                        + "-----END CERTIFICATE-----\n")
                 .collect(Collectors.joining());
         parsed(pem);
         return pem;
@@ -49,7 +51,8 @@ final class Certificates {
 
     private static List<Certificate> parsed(String pem) throws CertificateException {
         InputStream in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
-        List<Certificate> all = List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
+        List<Certificate> all =
+                List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
         if (all.isEmpty()) {
             throw new CertificateException("no certificate");
         }

@@ -41,7 +41,8 @@ final class FolderStore implements TargetStore {
 
     @Override
     public void list(String repository, String type, ObjLongConsumer<String> each) throws BackupException {
-        try (Stream<Path> files = Files.find(folder.resolve(repository).resolve(type), 2, (_, file) -> file.isRegularFile())) {
+        try (Stream<Path> files =
+                Files.find(folder.resolve(repository).resolve(type), 2, (_, file) -> file.isRegularFile())) {
             files.map(Path::toFile).forEach(file -> each.accept(file.getName(), file.length()));
         } catch (NoSuchFileException missing) {
             // No repository, no files.
@@ -92,9 +93,12 @@ final class FolderStore implements TargetStore {
     }
 
     private BackupException unusable(IOException cause) {
-        String detail = cause instanceof AccessDeniedException ? "permission denied" : String.valueOf(cause.getMessage());
+        String detail =
+                cause instanceof AccessDeniedException ? "permission denied" : String.valueOf(cause.getMessage());
         return detail.contains("No space left")
                 ? trouble.full()
-                : trouble.of(Kind.UNREACHABLE, "cannot be used at " + folder + " (" + detail + "). Check the folder's disk and owner");
+                : trouble.of(
+                        Kind.UNREACHABLE,
+                        "cannot be used at " + folder + " (" + detail + "). Check the folder's disk and owner");
     }
 }

@@ -20,9 +20,12 @@ final class HostLookup {
         if (System.getProperty("jdk.net.hosts.file") == null || host.matches("[0-9.]+|\\[.*")) {
             return List.of(InetAddress.getAllByName(host));
         }
-        Process getent = new ProcessBuilder("getent", "ahosts", host).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process getent = new ProcessBuilder("getent", "ahosts", host)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try (InputStream out = getent.getInputStream()) {
-            String lines = getent.waitFor(limit) ? new String(out.readNBytes(MOST_BYTES), StandardCharsets.US_ASCII) : "";
+            String lines =
+                    getent.waitFor(limit) ? new String(out.readNBytes(MOST_BYTES), StandardCharsets.US_ASCII) : "";
             List<InetAddress> found = lines.lines()
                     .filter(line -> line.contains(" STREAM"))
                     .map(line -> InetAddress.ofLiteral(line.substring(0, line.indexOf(' '))))

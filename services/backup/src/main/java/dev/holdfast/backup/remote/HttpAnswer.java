@@ -82,7 +82,8 @@ final class HttpAnswer extends InputStream {
             if (header.length == 2 && header[0].equals("content-length")) {
                 left = number(header[1], 10);
             }
-            hasMoreChunks |= header.length == 2 && header[0].equals("transfer-encoding") && header[1].contains("chunked");
+            hasMoreChunks |=
+                    header.length == 2 && header[0].equals("transfer-encoding") && header[1].contains("chunked");
         }
         if (hasMoreChunks || status == 204) {
             left = 0;

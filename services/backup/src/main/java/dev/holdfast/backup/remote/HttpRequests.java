@@ -51,7 +51,8 @@ final class HttpRequests {
 
     /** @throws SocketTimeoutException when the time is over */
     <T> T ask(Request request, Reader<T> reader) throws IOException, BackupException, InterruptedException {
-        CompletableFuture<Void> over = new CompletableFuture<Void>().orTimeout(request.limit().toMillis(), TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> over =
+                new CompletableFuture<Void>().orTimeout(request.limit().toMillis(), TimeUnit.MILLISECONDS);
         try {
             Socket socket = secured(connect(over, request.limit()));
             OutputStream out = socket.getOutputStream();
@@ -78,7 +79,9 @@ final class HttpRequests {
             over.whenComplete((_, _) -> close(socket));
             try {
                 socket.setTcpNoDelay(true);
-                socket.connect(new InetSocketAddress(addresses.getFirst(), port()), addresses.size() == 1 ? 0 : CONNECT_MILLIS);
+                socket.connect(
+                        new InetSocketAddress(addresses.getFirst(), port()),
+                        addresses.size() == 1 ? 0 : CONNECT_MILLIS);
                 return socket;
             } catch (IOException failed) {
                 if (addresses.size() == 1 || over.isDone()) {
@@ -109,7 +112,9 @@ final class HttpRequests {
     private String head(Request request) {
         return request.method() + " " + place.getRawPath() + "/" + request.path() + " HTTP/1.1\r\n"
                 + "Host: " + place.getRawAuthority() + "\r\n"
-                + address.basicLogin().map(login -> "Authorization: Basic " + login + "\r\n").orElse("")
+                + address.basicLogin()
+                        .map(login -> "Authorization: Basic " + login + "\r\n")
+                        .orElse("")
                 + "Accept: " + LISTS_WITH_SIZES + "\r\n"
                 + (request.method().equals("POST") ? "Content-Length: " + request.body().length + "\r\n" : "")
                 + "User-Agent: holdfast\r\nConnection: close\r\n\r\n";

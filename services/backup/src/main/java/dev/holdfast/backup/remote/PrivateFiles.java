@@ -14,7 +14,8 @@ final class PrivateFiles {
     private PrivateFiles() {}
 
     static void makeFolder(Path folder) throws IOException {
-        Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     /** A reader sees the old file or the new one, also after a power cut. */

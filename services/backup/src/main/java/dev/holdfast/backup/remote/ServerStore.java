@@ -35,7 +35,10 @@ final class ServerStore implements TargetStore {
     private static final byte[] NOTHING = {};
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(1024).maxNameLength(1024).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(1024)
+                    .maxNameLength(1024)
+                    .build())
             .build();
 
     private final Target target;
@@ -46,7 +49,9 @@ final class ServerStore implements TargetStore {
         this.target = target;
         this.trouble = new TargetTrouble(target);
         try {
-            server = new HttpRequests(address, address.place().startsWith("https:") ? trust(target).getSocketFactory() : null);
+            server = new HttpRequests(
+                    address,
+                    address.place().startsWith("https:") ? trust(target).getSocketFactory() : null);
         } catch (GeneralSecurityException | IOException unusable) {
             throw trouble.badCertificate();
         }
@@ -63,14 +68,22 @@ final class ServerStore implements TargetStore {
     }
 
     @Override
-    public void list(String repository, String type, ObjLongConsumer<String> each) throws BackupException, InterruptedException {
-        ask(new Request("GET", repository + "/" + type + "/", NOTHING, MOST_LIST_BYTES, target.options().silence()), answer -> {
-            if (answer.status() != 404) {
-                accepted(new Answer("GET", answer.status(), NOTHING));
-                readList(answer, each);
-            }
-            return null;
-        });
+    public void list(String repository, String type, ObjLongConsumer<String> each)
+            throws BackupException, InterruptedException {
+        ask(
+                new Request(
+                        "GET",
+                        repository + "/" + type + "/",
+                        NOTHING,
+                        MOST_LIST_BYTES,
+                        target.options().silence()),
+                answer -> {
+                    if (answer.status() != 404) {
+                        accepted(new Answer("GET", answer.status(), NOTHING));
+                        readList(answer, each);
+                    }
+                    return null;
+                });
     }
 
     private void readList(InputStream list, ObjLongConsumer<String> each) throws IOException, BackupException {
@@ -142,7 +155,8 @@ final class ServerStore implements TargetStore {
         Duration limit = Collections.min(List.of(SMALL_REQUEST, target.options().silence()));
         return ask(
                 new Request(method, path, body, MOST_BYTES, limit),
-                answer -> new Answer(method, answer.status(), answer.status() == 200 ? answer.readAllBytes() : NOTHING));
+                answer ->
+                        new Answer(method, answer.status(), answer.status() == 200 ? answer.readAllBytes() : NOTHING));
     }
 
     private <T> T ask(Request request, HttpRequests.Reader<T> reader) throws BackupException, InterruptedException {
@@ -166,7 +180,8 @@ final class ServerStore implements TargetStore {
             default ->
                 throw status == 500 && answer.method().equals("POST")
                         ? trouble.cannotStore()
-                        : trouble.unreachable("it answers HTTP " + status + (status == 400 ? ", perhaps it expects https" : ""));
+                        : trouble.unreachable(
+                                "it answers HTTP " + status + (status == 400 ? ", perhaps it expects https" : ""));
         };
     }
 
@@ -181,6 +196,7 @@ final class ServerStore implements TargetStore {
             return trouble.refused();
         }
         String detail = target.scrubbed(message);
-        return trouble.unreachable(failure instanceof SSLException ? "TLS failed, perhaps it expects http: " + detail : detail);
+        return trouble.unreachable(
+                failure instanceof SSLException ? "TLS failed, perhaps it expects http: " + detail : detail);
     }
 }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param uploadLimit bytes a second; 0 for no limit
  * @param options not part of the target's file
  */
-public record Target(String name, String address, String password, String certificate, long uploadLimit, RunOptions options) {
+public record Target(
+        String name, String address, String password, String certificate, long uploadLimit, RunOptions options) {
 
     /** A target as a node uses it. */
     public Target(String name, String address, String password, String certificate, long uploadLimit) {
@@ -31,7 +32,9 @@ public record Target(String name, String address, String password, String certif
 
     /** The passwords in each form in which a program may print them, longest first. */
     public List<String> secrets() {
-        return Stream.concat(Stream.of(password, TargetAddress.encoded(password)), TargetAddress.of(address).secrets().stream())
+        return Stream.concat(
+                        Stream.of(password, TargetAddress.encoded(password)),
+                        TargetAddress.of(address).secrets().stream())
                 .filter(secret -> !secret.isBlank())
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())

@@ -43,7 +43,8 @@ public final class TargetAddress {
                 return new TargetAddress(place, Objects.requireNonNullElse(parts.group(2), ""));
             }
         }
-        throw new IllegalArgumentException("must be rest:https://USER:PASSWORD@HOST:PORT/ or the absolute path of a folder");
+        throw new IllegalArgumentException(
+                "must be rest:https://USER:PASSWORD@HOST:PORT/ or the absolute path of a folder");
     }
 
     public boolean isFolder() {
@@ -67,12 +68,16 @@ public final class TargetAddress {
     /** The login as HTTP's basic authentication sends it. */
     Optional<String> basicLogin() {
         byte[] login = (user + ":" + decoded(writtenPassword)).getBytes(StandardCharsets.UTF_8);
-        return user.isEmpty() ? Optional.empty() : Optional.of(Base64.getEncoder().encodeToString(login));
+        return user.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Base64.getEncoder().encodeToString(login));
     }
 
     List<String> secrets() {
         String plain = decoded(writtenPassword);
-        return plain.isEmpty() ? List.of() : List.of(writtenPassword, plain, encoded(plain), basicLogin().orElse(""));
+        return plain.isEmpty()
+                ? List.of()
+                : List.of(writtenPassword, plain, encoded(plain), basicLogin().orElse(""));
     }
 
     static String encoded(String text) {
@@ -84,14 +89,18 @@ public final class TargetAddress {
         return ESCAPES.matcher(text).replaceAll(escapes -> {
             byte[] bytes = HexFormat.of().parseHex(escapes.group().replace("%", ""));
             String plain = new String(bytes, StandardCharsets.UTF_8);
-            return Matcher.quoteReplacement(Arrays.equals(plain.getBytes(StandardCharsets.UTF_8), bytes) ? plain : escapes.group());
+            return Matcher.quoteReplacement(
+                    Arrays.equals(plain.getBytes(StandardCharsets.UTF_8), bytes) ? plain : escapes.group());
         });
     }
 
     private static boolean isServer(String url) {
         try {
             URI uri = new URI(url);
-            return uri.getHost() != null && uri.getPort() <= 65_535 && uri.getRawQuery() == null && uri.getRawFragment() == null;
+            return uri.getHost() != null
+                    && uri.getPort() <= 65_535
+                    && uri.getRawQuery() == null
+                    && uri.getRawFragment() == null;
         } catch (URISyntaxException malformed) {
             return false;
         }

@@ -36,7 +36,8 @@ public final class TargetFile {
     /** The same under another name, unless that is null. */
     public static Target read(Path file, String name) throws BackupException {
         TargetYaml yaml = new TargetYaml(file);
-        String address = yaml.value("address").orElseThrow(() -> yaml.mistake("address", "is missing. Say where the backups go"));
+        String address = yaml.value("address")
+                .orElseThrow(() -> yaml.mistake("address", "is missing. Say where the backups go"));
         try {
             TargetAddress.of(address);
         } catch (IllegalArgumentException malformed) {
@@ -103,7 +104,9 @@ public final class TargetFile {
                 + TargetYaml.line("name", target.name())
                 + TargetYaml.line("address", target.address())
                 + TargetYaml.line("password", target.password())
-                + (target.uploadLimit() == 0 ? "" : TargetYaml.line("uploadLimit", ByteSizeText.of(target.uploadLimit())))
+                + (target.uploadLimit() == 0
+                        ? ""
+                        : TargetYaml.line("uploadLimit", ByteSizeText.of(target.uploadLimit())))
                 + (target.certificate() == null ? "" : TargetYaml.line("certificate", target.certificate()));
     }
 
@@ -113,13 +116,18 @@ public final class TargetFile {
     }
 
     private static String name(Path file, TargetYaml yaml, String given) throws BackupException {
-        Optional<String> chosen = Optional.ofNullable(given).or(() -> yaml.value("name")).map(name -> name.toLowerCase(Locale.ROOT));
+        Optional<String> chosen =
+                Optional.ofNullable(given).or(() -> yaml.value("name")).map(name -> name.toLowerCase(Locale.ROOT));
         if (chosen.isPresent() && !NAME.matcher(chosen.get()).matches()) {
             throw given == null
                     ? yaml.mistake("name", NAME_RULE)
                     : new BackupException(Kind.NOT_SET_UP, "The target's name '" + given + "' " + NAME_RULE);
         }
-        String ofFile = file.getFileName().toString().toLowerCase(Locale.ROOT).replaceFirst("\\..*", "").replaceAll("[^a-z0-9]+", "-");
+        String ofFile = file.getFileName()
+                .toString()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("\\..*", "")
+                .replaceAll("[^a-z0-9]+", "-");
         return chosen.orElse(NAME.matcher(ofFile).matches() ? ofFile : "backup");
     }
 
@@ -131,9 +139,13 @@ public final class TargetFile {
             }
             return Certificates.in(value.contains("-----BEGIN") ? value : TargetYaml.text(file.resolveSibling(value)));
         } catch (BackupException unreadable) {
-            throw yaml.mistake("certificate", "names no readable PEM file. A path that does not begin with / starts at this file's folder");
+            throw yaml.mistake(
+                    "certificate",
+                    "names no readable PEM file. A path that does not begin with / starts at this file's folder");
         } catch (GeneralSecurityException | InvalidPathException unusable) {
-            throw yaml.mistake("certificate", "holds no certificate. Give the path of a PEM file, or its text from -----BEGIN CERTIFICATE");
+            throw yaml.mistake(
+                    "certificate",
+                    "holds no certificate. Give the path of a PEM file, or its text from -----BEGIN CERTIFICATE");
         }
     }
 
@@ -141,6 +153,7 @@ public final class TargetFile {
         String value = yaml.value("uploadLimit").orElse("0");
         return ByteSizeText.parse(value.replaceFirst("(?i)^none$", "0").replaceFirst("(?i)/s$", ""))
                 .filter(limit -> limit == 0 || limit >= LEAST_UPLOAD_LIMIT)
-                .orElseThrow(() -> yaml.mistake("uploadLimit", "must be a size a second of at least 16KiB, for example 20MiB, or none"));
+                .orElseThrow(() -> yaml.mistake(
+                        "uploadLimit", "must be a size a second of at least 16KiB, for example 20MiB, or none"));
     }
 }

@@ -32,7 +32,9 @@ public final class TargetServer {
             JsonNode free = space.path("free");
             Instant at = Instant.parse(space.path("at").asText());
             boolean isSize = free.canConvertToLong() && free.asLong() >= 0;
-            return isSize ? new TargetFacts(refusesDeletion, free.asLong(), at) : new TargetFacts(refusesDeletion, null, null);
+            return isSize
+                    ? new TargetFacts(refusesDeletion, free.asLong(), at)
+                    : new TargetFacts(refusesDeletion, null, null);
         } catch (IOException | DateTimeException noNote) {
             return new TargetFacts(refusesDeletion, null, null);
         }

@@ -20,14 +20,17 @@ public sealed interface TargetStore permits FolderStore, ServerStore {
 
     static TargetStore of(Target target) throws BackupException {
         TargetAddress address = TargetAddress.of(target.address());
-        return address.isFolder() ? new FolderStore(target, Path.of(address.place())) : new ServerStore(target, address);
+        return address.isFolder()
+                ? new FolderStore(target, Path.of(address.place()))
+                : new ServerStore(target, address);
     }
 
     /** A small file; empty if it is not there. */
     Optional<byte[]> read(String path) throws BackupException, InterruptedException;
 
     /** Hands on name and size of a repository's files of one type, as {@code keys}; none if the repository is not there. */
-    void list(String repository, String type, ObjLongConsumer<String> each) throws BackupException, InterruptedException;
+    void list(String repository, String type, ObjLongConsumer<String> each)
+            throws BackupException, InterruptedException;
 
     /** At most so many of the names that are wanted. */
     default Set<String> ids(String repository, String type, Predicate<String> wanted, int most)

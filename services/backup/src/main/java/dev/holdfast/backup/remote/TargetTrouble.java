@@ -9,17 +9,22 @@ import java.time.Duration;
 public record TargetTrouble(Target target) {
 
     public BackupException refused() {
-        return of(Kind.UNREACHABLE, "refuses connections at " + target.place() + ". Start the backup server there, or correct the address");
+        return of(
+                Kind.UNREACHABLE,
+                "refuses connections at " + target.place() + ". Start the backup server there, or correct the address");
     }
 
     public BackupException unreachable(String detail) {
         return of(
                 Kind.UNREACHABLE,
-                "cannot be reached at " + target.place() + " (" + detail + "). Check the address, the network and the backup server");
+                "cannot be reached at " + target.place() + " (" + detail
+                        + "). Check the address, the network and the backup server");
     }
 
     public BackupException loginRefused() {
-        return of(Kind.UNREACHABLE, "refuses the login. Correct the user and password in its address, then run: " + setAgain());
+        return of(
+                Kind.UNREACHABLE,
+                "refuses the login. Correct the user and password in its address, then run: " + setAgain());
     }
 
     public BackupException badCertificate() {
@@ -30,7 +35,9 @@ public record TargetTrouble(Target target) {
     }
 
     public BackupException silent(Duration limit) {
-        return of(Kind.UNREACHABLE, "did not answer for " + DurationText.of(limit) + ". Check the backup server and the network");
+        return of(
+                Kind.UNREACHABLE,
+                "did not answer for " + DurationText.of(limit) + ". Check the backup server and the network");
     }
 
     public BackupException full() {
@@ -46,21 +53,26 @@ public record TargetTrouble(Target target) {
     }
 
     public BackupException forbidden() {
-        return of(Kind.OTHER, "does not let this login delete or overwrite (HTTP 403). Remove backups at the target: holdfast backup thin");
+        return of(
+                Kind.OTHER,
+                "does not let this login delete or overwrite (HTTP 403). Remove backups at the target: holdfast backup thin");
     }
 
     public BackupException wrongPassword(String repository) {
         return of(
                 Kind.WRONG_PASSWORD,
                 "has backups that this password does not open (repository " + repository
-                        + "). Put the password that they were made with into the target's file, then run: " + setAgain());
+                        + "). Put the password that they were made with into the target's file, then run: "
+                        + setAgain());
     }
 
     public BackupException noRepository(String repository) {
         String anew = repository.equals(Catalogue.NAME)
                 ? "If the target is new, run: " + setAgain()
                 : "If these backups are lost for good, run: holdfast backup target renew " + target + " " + repository;
-        return of(Kind.NO_REPOSITORY, "has no repository " + repository + ". Check the address, and that its disk is mounted. " + anew);
+        return of(
+                Kind.NO_REPOSITORY,
+                "has no repository " + repository + ". Check the address, and that its disk is mounted. " + anew);
     }
 
     public BackupException damaged(String repository, String detail) {

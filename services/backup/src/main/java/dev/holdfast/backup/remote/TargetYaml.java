@@ -32,7 +32,8 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 final class TargetYaml {
 
     private static final List<String> FIELDS = List.of("name", "address", "password", "certificate", "uploadLimit");
-    private static final String QUOTES = "Write one 'field: value' a line, and put a value with special characters in single quotes";
+    private static final String QUOTES =
+            "Write one 'field: value' a line, and put a value with special characters in single quotes";
 
     private final Path file;
     private final Map<String, ScalarNode> fields = new HashMap<>();
@@ -40,7 +41,9 @@ final class TargetYaml {
     TargetYaml(Path file) throws BackupException {
         this.file = file;
         if (!(parsed(text(file)) instanceof MappingNode mapping)) {
-            throw mistake(0, "has no fields. It needs 'address: ...' and 'password: ...', as in infra/examples/backup/vault.yaml");
+            throw mistake(
+                    0,
+                    "has no fields. It needs 'address: ...' and 'password: ...', as in infra/examples/backup/vault.yaml");
         }
         for (NodeTuple entry : mapping.getValue()) {
             take(entry);
@@ -49,7 +52,8 @@ final class TargetYaml {
 
     /** Without space around it, as restic reads a password. */
     Optional<String> value(String field) {
-        return Optional.ofNullable(fields.get(field)).map(value -> value.getValue().strip());
+        return Optional.ofNullable(fields.get(field))
+                .map(value -> value.getValue().strip());
     }
 
     BackupException mistake(String field, String rule) {
@@ -98,9 +102,13 @@ final class TargetYaml {
     }
 
     private Node parsed(String text) throws BackupException {
-        String spaced = text.replaceAll("(?m)^(\\h*[\\w-]+:)\\h+", "$1 ").replaceAll("(?m)^\t+", "  ").replaceAll("(?m)\t+$", "");
+        String spaced = text.replaceAll("(?m)^(\\h*[\\w-]+:)\\h+", "$1 ")
+                .replaceAll("(?m)^\t+", "  ")
+                .replaceAll("(?m)\t+$", "");
         try {
-            return new Compose(LoadSettings.builder().build()).composeString(spaced).orElse(null);
+            return new Compose(LoadSettings.builder().build())
+                    .composeString(spaced)
+                    .orElse(null);
         } catch (MarkedYamlEngineException broken) {
             throw mistake(line(broken.getProblemMark()), "is not YAML. " + QUOTES);
         } catch (YamlEngineException | StackOverflowError broken) {
@@ -115,7 +123,9 @@ final class TargetYaml {
                 .filter(written.replaceAll("[-_ ]", "")::equalsIgnoreCase)
                 .findFirst()
                 .orElseThrow(() -> mistake(line, "has an unknown field. Known fields: " + String.join(", ", FIELDS)));
-        if (!(entry.getValueNode() instanceof ScalarNode value) || value.getValue().isBlank() || isMarkup(value)) {
+        if (!(entry.getValueNode() instanceof ScalarNode value)
+                || value.getValue().isBlank()
+                || isMarkup(value)) {
             throw mistake(line, field + " needs one value. " + QUOTES);
         }
         if (fields.put(field, value) != null) {

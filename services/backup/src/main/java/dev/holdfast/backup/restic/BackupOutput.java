@@ -30,8 +30,13 @@ final class BackupOutput implements Consumer<String> {
         String type = message.path("message_type").asText();
         if (type.equals("status")) {
             long done = message.path("bytes_done").asLong();
-            count = done + message.path("files_done").asLong() + message.path("total_files").asLong();
-            progress.at("backing up", done, length > 0 ? length : message.path("total_bytes").asLong());
+            count = done
+                    + message.path("files_done").asLong()
+                    + message.path("total_files").asLong();
+            progress.at(
+                    "backing up",
+                    done,
+                    length > 0 ? length : message.path("total_bytes").asLong());
         } else if (type.equals("summary")) {
             summary = message;
             long done = message.path("total_bytes_processed").asLong();

@@ -22,11 +22,12 @@ import java.util.function.Supplier;
  * @param count changes when what restic prints shows progress
  * @param written hears now and then how many bytes restic has written
  */
-record Call(List<String> arguments, Path directory, Feed feed, OutputStream out, LongSupplier count, LongConsumer written) {
+record Call(
+        List<String> arguments, Path directory, Feed feed, OutputStream out, LongSupplier count, LongConsumer written) {
 
     /** Most of these only read. Without a lock they neither leave one nor wait for one. */
-    private static final Set<String> WITHOUT_LOCK =
-            Set.of("cat", "check", "diff", "dump", "find", "list", "ls", "restore", "snapshots", "stats", "unlock", "init");
+    private static final Set<String> WITHOUT_LOCK = Set.of(
+            "cat", "check", "diff", "dump", "find", "list", "ls", "restore", "snapshots", "stats", "unlock", "init");
 
     /** A command whose output is progress. */
     static Call of(List<String> arguments, OutputStream out) {

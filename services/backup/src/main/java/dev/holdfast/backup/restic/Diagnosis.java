@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 /** Finds the reason of a failed run in its exit code and its remarks. Before 0.17, restic ends with 1 for every reason. */
 final class Diagnosis {
 
-    private static final String DAMAGE = "ciphertext verification failed|is damaged|invalid data returned|hash does not match|wrong hash"
-            + "|not found in (repo|index)|contains errors|<(data|index)/\\w+> does not exist"
-            + "|Load\\(<(data|index)/.*(no such file|EOF|416)"
-            + "|unexpected EOF|is too short|unable to load index|decompress|nonce is invalid";
+    private static final String DAMAGE =
+            "ciphertext verification failed|is damaged|invalid data returned|hash does not match|wrong hash"
+                    + "|not found in (repo|index)|contains errors|<(data|index)/\\w+> does not exist"
+                    + "|Load\\(<(data|index)/.*(no such file|EOF|416)"
+                    + "|unexpected EOF|is too short|unable to load index|decompress|nonce is invalid";
 
     private final TargetTrouble trouble;
     private final String repository;
@@ -55,7 +56,9 @@ final class Diagnosis {
 
     static BackupException unreadSource(String detail) {
         return new BackupException(
-                Kind.SOURCE, "The data to back up could not be read whole (" + detail + "). Check this node's disk, then back up again");
+                Kind.SOURCE,
+                "The data to back up could not be read whole (" + detail
+                        + "). Check this node's disk, then back up again");
     }
 
     /** What restic said last counts most: earlier remarks may be of a trouble that it overcame. */
@@ -78,8 +81,9 @@ final class Diagnosis {
                 .or(() -> ending.code() == 10 ? Optional.of(trouble.noRepository(repository)) : ofSource())
                 .orElseGet(() -> trouble.of(
                         Kind.OTHER,
-                        "could not be used: 'restic " + command + "' on " + repository + " ended with code " + ending.code() + " ("
-                                + summary() + "). Check the target with: holdfast backup target check " + trouble.target()));
+                        "could not be used: 'restic " + command + "' on " + repository + " ended with code "
+                                + ending.code() + " (" + summary()
+                                + "). Check the target with: holdfast backup target check " + trouble.target()));
     }
 
     private Optional<BackupException> ofConnection(Remarks.Line line) {
@@ -92,17 +96,21 @@ final class Diagnosis {
         if (has(line, "x509: ")) {
             return Optional.of(trouble.badCertificate());
         }
-        Matcher network = Pattern.compile("no such host|no route to host|network is unreachable|i/o timeout|connection reset|broken pipe"
-                        + "|TLS handshake timeout|request timeout|HTTP response to HTTPS client"
-                        + "|dial tcp.*|(?<=\": )EOF|\\(50[234]\\)")
+        Matcher network = Pattern.compile(
+                        "no such host|no route to host|network is unreachable|i/o timeout|connection reset|broken pipe"
+                                + "|TLS handshake timeout|request timeout|HTTP response to HTTPS client"
+                                + "|dial tcp.*|(?<=\": )EOF|\\(50[234]\\)")
                 .matcher(line.written());
-        return network.find() ? Optional.of(trouble.unreachable(trouble.target().scrubbed(network.group()))) : Optional.empty();
+        return network.find()
+                ? Optional.of(trouble.unreachable(trouble.target().scrubbed(network.group())))
+                : Optional.empty();
     }
 
     private Optional<BackupException> ofStorage(Remarks.Line line) {
         if (has(line, "no space left on device|disk quota exceeded")) {
             // A server's words never come through, so such a line is about a folder of this machine.
-            return Optional.of(line.written().contains(trouble.target().place() + "/") ? trouble.full() : noRoomHere(line));
+            return Optional.of(
+                    line.written().contains(trouble.target().place() + "/") ? trouble.full() : noRoomHere(line));
         }
         if (has(line, "\\(507\\)")) {
             return Optional.of(trouble.full());
@@ -111,7 +119,8 @@ final class Diagnosis {
             return Optional.of(trouble.cannotStore());
         }
         if (has(line, "\\(403\\)")) {
-            // A full disk may leave a part of the file. An append-only server then refuses the next try, as it would overwrite that.
+            // A full disk may leave a part of the file. An append-only server then refuses the next try, as it would
+            // overwrite that.
             return Optional.of(says("Save\\(.*\\(50[07]\\)") ? trouble.cannotStore() : trouble.forbidden());
         }
         if (has(line, "repository does not exist|unable to open config file.*(does not exist|no such file)")) {
@@ -119,13 +128,16 @@ final class Diagnosis {
         }
         if (has(line, "no matching ID found|<snapshot/\\w+> does not exist|snapshots/\\w+: no such file")) {
             return Optional.of(trouble.of(
-                    Kind.DAMAGED, "does not have that backup of " + repository + ". It may have been thinned out. Choose another one"));
+                    Kind.DAMAGED,
+                    "does not have that backup of " + repository
+                            + ". It may have been thinned out. Choose another one"));
         }
         return has(line, DAMAGE) ? Optional.of(trouble.damaged(repository, line.shown())) : Optional.empty();
     }
 
     private static BackupException noRoomHere(Remarks.Line line) {
-        return new BackupException(Kind.OTHER, "A disk of this machine is full (" + line + "). Make room there, then try again");
+        return new BackupException(
+                Kind.OTHER, "A disk of this machine is full (" + line + "). Make room there, then try again");
     }
 
     private String summary() {
@@ -138,7 +150,10 @@ final class Diagnosis {
     }
 
     private Optional<String> line(String pattern) {
-        return ending.remarks().stream().filter(line -> has(line, pattern)).map(Remarks.Line::shown).findFirst();
+        return ending.remarks().stream()
+                .filter(line -> has(line, pattern))
+                .map(Remarks.Line::shown)
+                .findFirst();
     }
 
     private static boolean has(Remarks.Line line, String pattern) {

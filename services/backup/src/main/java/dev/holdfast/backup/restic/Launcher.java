@@ -88,7 +88,8 @@ final class Launcher {
         if (target.options().background()) {
             command.addAll(List.of("/bin/sh", "-c", DIE_FIRST, "sh"));
             find("nice").ifPresent(nice -> command.addAll(List.of(nice.toString(), "-n", "10")));
-            // The lowest level of the normal class: in the idle class a busy guest could keep a backup from ever ending.
+            // The lowest level of the normal class: in the idle class a busy guest could keep a backup from ever
+            // ending.
             find("ionice").ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));
         }
         command.add(program.toString());
@@ -129,9 +130,13 @@ final class Launcher {
 
     private static String askVersion(Path program) throws BackupException, InterruptedException {
         try {
-            Process process = new ProcessBuilder(program.toString(), "version").redirectErrorStream(true).start();
+            Process process = new ProcessBuilder(program.toString(), "version")
+                    .redirectErrorStream(true)
+                    .start();
             try (InputStream out = process.getInputStream()) {
-                String text = process.waitFor(30, TimeUnit.SECONDS) ? new String(out.readNBytes(200), StandardCharsets.UTF_8) : "";
+                String text = process.waitFor(30, TimeUnit.SECONDS)
+                        ? new String(out.readNBytes(200), StandardCharsets.UTF_8)
+                        : "";
                 Matcher version = Pattern.compile("^restic [0-9]\\S*").matcher(text);
                 if (version.find()) {
                     return version.group();
@@ -141,18 +146,22 @@ final class Launcher {
                 process.destroyForcibly();
             }
         } catch (IOException broken) {
-            throw new BackupException(Kind.NOT_SET_UP, program + " does not work (" + broken.getMessage() + "). Install restic again");
+            throw new BackupException(
+                    Kind.NOT_SET_UP, program + " does not work (" + broken.getMessage() + "). Install restic again");
         }
     }
 
     private static Path program(RunOptions options) throws BackupException {
         return find(options.program())
                 .orElseThrow(() -> new BackupException(
-                        Kind.NOT_SET_UP, "restic is not installed on this machine. Install 0.14 or newer: apt-get install restic"));
+                        Kind.NOT_SET_UP,
+                        "restic is not installed on this machine. Install 0.14 or newer: apt-get install restic"));
     }
 
     private static Optional<Path> find(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin").split(":"))
+        return Stream.of(System.getenv()
+                        .getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin")
+                        .split(":"))
                 .map(folder -> Path.of(folder).resolve(program).toAbsolutePath())
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();

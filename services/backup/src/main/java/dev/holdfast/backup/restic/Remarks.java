@@ -26,7 +26,8 @@ final class Remarks {
     private static final int LINES_AT_EACH_END = 8;
     private static final int MOST_CHARACTERS = 400;
     /** restic follows some errors with the functions and source files that they came through. */
-    private static final Pattern STACK = Pattern.compile("(github\\.com/|main\\.|runtime\\.|golang\\.org/)\\S+|\\S+\\.(go|s):\\d+");
+    private static final Pattern STACK =
+            Pattern.compile("(github\\.com/|main\\.|runtime\\.|golang\\.org/)\\S+|\\S+\\.(go|s):\\d+");
 
     private final Target target;
     private final List<Line> lines = new ArrayList<>();
@@ -43,7 +44,8 @@ final class Remarks {
         if (lines.size() == 2 * LINES_AT_EACH_END) {
             lines.remove(LINES_AT_EACH_END);
         }
-        lines.add(new Line(shortened(written, 4 * MOST_CHARACTERS), shortened(target.scrubbed(written), MOST_CHARACTERS)));
+        lines.add(new Line(
+                shortened(written, 4 * MOST_CHARACTERS), shortened(target.scrubbed(written), MOST_CHARACTERS)));
     }
 
     synchronized List<Line> lines() {
@@ -65,6 +67,8 @@ final class Remarks {
 
     private static String shortened(String text, int most) {
         String line = text.replaceAll("\\p{Cntrl}+", " ");
-        return line.length() > most ? line.substring(0, most / 2) + " ... " + line.substring(line.length() - most / 2) : line;
+        return line.length() > most
+                ? line.substring(0, most / 2) + " ... " + line.substring(line.length() - most / 2)
+                : line;
     }
 }

@@ -113,7 +113,8 @@ public final class Repository {
     }
 
     /** Runs {@code restic backup} with these flags and paths in that directory. The caller compares the counts. */
-    public Summary backup(Path directory, List<String> arguments, Progress progress) throws BackupException, InterruptedException {
+    public Summary backup(Path directory, List<String> arguments, Progress progress)
+            throws BackupException, InterruptedException {
         if (!Files.isDirectory(directory)) {
             throw Diagnosis.unreadSource(directory + " is not there");
         }
@@ -134,10 +135,12 @@ public final class Repository {
     /** Runs {@code restic restore} with these further flags. The expected bytes are for the progress. */
     public void restore(String id, Path folder, List<String> flags, long expectedBytes, Progress progress)
             throws BackupException, InterruptedException {
-        List<String> arguments = joined(joined(List.of("restore", "--target=" + folder.toAbsolutePath()), flags), List.of("--", id));
+        List<String> arguments =
+                joined(joined(List.of("restore", "--target=" + folder.toAbsolutePath()), flags), List.of("--", id));
         long most = expectedBytes > 0 ? expectedBytes : Long.MAX_VALUE;
         AtomicLong done = new AtomicLong();
-        LongConsumer written = bytes -> progress.at("restoring", done.accumulateAndGet(Math.min(bytes, most), Math::max), expectedBytes);
+        LongConsumer written = bytes ->
+                progress.at("restoring", done.accumulateAndGet(Math.min(bytes, most), Math::max), expectedBytes);
         read(new Call(arguments, null, null, OutputStream.nullOutputStream(), () -> 0, written));
         written.accept(expectedBytes);
     }
@@ -168,7 +171,8 @@ public final class Repository {
             restic.call(call);
         } catch (BackupException failed) {
             if (failed.kind() == Kind.DAMAGED && !index(store).containsAll(index)) {
-                throw new TargetTrouble(target).of(Kind.OTHER, "was thinned out while " + name + " was read. Try again");
+                throw new TargetTrouble(target)
+                        .of(Kind.OTHER, "was thinned out while " + name + " was read. Try again");
             }
             throw failed;
         }
@@ -187,13 +191,17 @@ public final class Repository {
         List<String> all = joined(List.of("backup", "--json"), arguments);
         Lines lines = new Lines(MOST_SHORT_LINE_BYTES, output);
         List<String> remarks = restic.call(new Call(all, directory, feed, lines, output::count, _ -> {}));
-        JsonNode summary = output.summary().filter(found -> found.hasNonNull("snapshot_id")).orElseThrow(this::noSnapshot);
+        JsonNode summary = output.summary()
+                .filter(found -> found.hasNonNull("snapshot_id"))
+                .orElseThrow(this::noSnapshot);
         String id = summary.path("snapshot_id").asText();
         return new Summary(
                 isOld ? wholeId(store, id) : id,
                 summary.path("total_files_processed").asLong(),
                 summary.path("total_bytes_processed").asLong(),
-                isOld ? Math.max(0, dataBytes(store) - before) : summary.path("data_added_packed").asLong(),
+                isOld
+                        ? Math.max(0, dataBytes(store) - before)
+                        : summary.path("data_added_packed").asLong(),
                 String.join("\n", remarks));
     }
 
@@ -210,7 +218,8 @@ public final class Repository {
     }
 
     private BackupException noSnapshot() {
-        return new TargetTrouble(target).of(Kind.OTHER, "has no new snapshot of " + name + ", though restic ended well. Back up again");
+        return new TargetTrouble(target)
+                .of(Kind.OTHER, "has no new snapshot of " + name + ", though restic ended well. Back up again");
     }
 
     private static ResticSnapshot snapshot(JsonNode listed) {

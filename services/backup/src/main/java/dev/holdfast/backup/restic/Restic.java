@@ -47,7 +47,8 @@ final class Restic {
         } catch (IOException failed) {
             throw new BackupException(
                     Kind.OTHER,
-                    "'restic " + call.command() + "' failed on this machine (" + target.scrubbed(String.valueOf(failed.getMessage()))
+                    "'restic " + call.command() + "' failed on this machine ("
+                            + target.scrubbed(String.valueOf(failed.getMessage()))
                             + "). Check the room and the rights there, and in " + work.root());
         }
     }
@@ -56,7 +57,8 @@ final class Restic {
         boolean mayLeaveLock = call.locks();
         boolean isInterrupted = false;
         try {
-            List<String> arguments = call.allArguments(() -> work.cache(target + "." + repository, WorkFolder.MOST_CACHE_BYTES));
+            List<String> arguments =
+                    call.allArguments(() -> work.cache(target + "." + repository, WorkFolder.MOST_CACHE_BYTES));
             Run.Ending ending = new Run(launcher.start(arguments, call.directory()), call, target).await();
             // Unless a signal ended it, restic has removed its lock or could not.
             mayLeaveLock &= ending.verdict() != Watch.Verdict.WORKING || ending.code() > 128;
@@ -66,7 +68,8 @@ final class Restic {
             throw stopped;
         } finally {
             if (mayLeaveLock) {
-                Thread unlocking = Thread.ofPlatform().daemon().name("restic-unlock").start(() -> unlockAndClean(launcher));
+                Thread unlocking =
+                        Thread.ofPlatform().daemon().name("restic-unlock").start(() -> unlockAndClean(launcher));
                 if (!isInterrupted) {
                     unlocking.join();
                 }

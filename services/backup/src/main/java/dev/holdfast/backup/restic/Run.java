@@ -66,7 +66,9 @@ final class Run {
         Thread in = thread("in", this::feed);
         try {
             Watch.Verdict verdict = watch();
-            if (verdict == Watch.Verdict.SILENT && call.feed() != null && call.feed().waitsForSource()) {
+            if (verdict == Watch.Verdict.SILENT
+                    && call.feed() != null
+                    && call.feed().waitsForSource()) {
                 cut = "it gave nothing for " + DurationText.of(options.silence());
             }
             if (verdict != Watch.Verdict.WORKING) {
@@ -168,7 +170,9 @@ final class Run {
     private void kill() {
         if (process.isAlive()) {
             process.toHandle().destroyForcibly();
-            process.onExit().completeOnTimeout(process, AFTER_KILL.toMillis(), TimeUnit.MILLISECONDS).join();
+            process.onExit()
+                    .completeOnTimeout(process, AFTER_KILL.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
         }
     }
 

@@ -28,7 +28,8 @@ final class SharedLocks {
         TargetStore store = TargetStore.of(target);
         // restic would ask again and again for a lock that is gone meanwhile.
         Duration silence = Collections.min(List.of(BRIEF, target.options().silence()));
-        Restic restic = new Restic(target.with(target.options().withLimits(silence, Duration.ZERO, Duration.ZERO)), repository, work);
+        Restic restic = new Restic(
+                target.with(target.options().withLimits(silence, Duration.ZERO, Duration.ZERO)), repository, work);
         for (String id : store.ids(repository, "locks", TargetStore.IS_ID, MOST_LOCKS)) {
             try {
                 if (isShared(restic, id)) {
@@ -45,7 +46,8 @@ final class SharedLocks {
     /** restic prints each field of the lock on a line of its own. */
     private static boolean isShared(Restic restic, String id) throws BackupException, InterruptedException {
         AtomicBoolean shared = new AtomicBoolean();
-        Lines lines = new Lines(MOST_LINE_BYTES, line -> shared.compareAndSet(false, line.matches("\\s*\"exclusive\": false,?")));
+        Lines lines = new Lines(
+                MOST_LINE_BYTES, line -> shared.compareAndSet(false, line.matches("\\s*\"exclusive\": false,?")));
         restic.call(Call.of(List.of("cat", "lock", id), lines));
         return shared.get();
     }

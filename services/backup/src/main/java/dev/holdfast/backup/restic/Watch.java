@@ -27,7 +27,8 @@ final class Watch {
     /** More than a waiting restic moves to refresh its lock and to keep its connections open. */
     static final long LEAST_BYTES = 64 * 1024;
 
-    private static final Pattern RETRY = Pattern.compile("\\b(\\w++\\(.*?\\)) (returned error, retrying|operation successful)");
+    private static final Pattern RETRY =
+            Pattern.compile("\\b(\\w++\\(.*?\\)) (returned error, retrying|operation successful)");
     /** restic waits at most 90 s between two tries. A later failure is that of a new request. */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
 

@@ -42,7 +42,8 @@ public record WorkFolder(Path root) {
     Path newRun() throws IOException {
         if (!Files.isDirectory(root)) {
             Files.createDirectories(root.getParent());
-            Files.createDirectories(root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         for (Path child : children(root)) {
             Matcher run = RUN.matcher(child.getFileName().toString());
@@ -57,9 +58,13 @@ public record WorkFolder(Path root) {
     Path cache(String name, long mostBytes) {
         Path caches = root.resolve("cache");
         caches.resolve(name).toFile().setLastModified(System.currentTimeMillis());
-        Map<Path, Long> used = children(caches).stream().collect(Collectors.toMap(cache -> cache, cache -> cache.toFile().lastModified()));
+        Map<Path, Long> used = children(caches).stream()
+                .collect(
+                        Collectors.toMap(cache -> cache, cache -> cache.toFile().lastModified()));
         long kept = 0;
-        for (Path cache : used.keySet().stream().sorted(Comparator.<Path, Long>comparing(used::get).reversed()).toList()) {
+        for (Path cache : used.keySet().stream()
+                .sorted(Comparator.<Path, Long>comparing(used::get).reversed())
+                .toList()) {
             long size = size(cache);
             if (kept + size > mostBytes) {
                 delete(cache);
@@ -89,6 +94,9 @@ public record WorkFolder(Path root) {
     }
 
     private static List<Path> children(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Arrays::stream).map(File::toPath).toList();
+        return Stream.ofNullable(folder.toFile().listFiles())
+                .flatMap(Arrays::stream)
+                .map(File::toPath)
+                .toList();
     }
 }

@@ -63,7 +63,9 @@ public final class ThinningRule {
 
     private static Arrival byLog(Arrival arrival, Known known) {
         Instant made = known.made().getOrDefault(arrival.id(), arrival.at());
-        return Duration.between(made, arrival.at()).abs().compareTo(RECENT) > 0 ? new Arrival(arrival.id(), made) : arrival;
+        return Duration.between(made, arrival.at()).abs().compareTo(RECENT) > 0
+                ? new Arrival(arrival.id(), made)
+                : arrival;
     }
 
     /** A time that lies ahead is recent, too. */

@@ -33,8 +33,10 @@ abstract class ArchiveFixture {
     static final String GUEST = "db";
     /** No backup has this id. With a parent, the catalogue is not asked. */
     static final String GONE = "0".repeat(64);
+
     static final GuestSpec SPEC = ((GuestSpecReading.Accepted) GuestSpecFile.parse(
-                    "guest.yaml", "name: db\nport: 5432\nprobe: {kind: tcp}\ncommand: [serve]\nenvironment: {KEY: 'a: b'}\n"))
+                    "guest.yaml",
+                    "name: db\nport: 5432\nprobe: {kind: tcp}\ncommand: [serve]\nenvironment: {KEY: 'a: b'}\n"))
             .spec();
 
     @TempDir
@@ -95,18 +97,27 @@ abstract class ArchiveFixture {
 
     /** Runs a script in that folder; each character of its output is one byte. */
     static String shell(Path folder, String script) throws Exception {
-        Process process = new ProcessBuilder("bash", "-ec", script).directory(folder.toFile()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder("bash", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
     }
 
     static void assertFails(Kind kind, String words, ThrowingCallable work) {
-        assertThatThrownBy(work).hasMessageContaining(words).isInstanceOfSatisfying(
-                BackupException.class, failure -> assertThat(failure.kind()).as(failure.getMessage()).isEqualTo(kind));
+        assertThatThrownBy(work)
+                .hasMessageContaining(words)
+                .isInstanceOfSatisfying(
+                        BackupException.class,
+                        failure -> assertThat(failure.kind())
+                                .as(failure.getMessage())
+                                .isEqualTo(kind));
     }
 
-    private record Plain(StoredSnapshot snapshot, Layout layout, Path folder, Map<String, Path> devices) implements ReadableSnapshot {
+    private record Plain(StoredSnapshot snapshot, Layout layout, Path folder, Map<String, Path> devices)
+            implements ReadableSnapshot {
         @Override
         public void close() {}
     }

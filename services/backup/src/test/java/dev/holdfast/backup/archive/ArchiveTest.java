@@ -58,18 +58,30 @@ class ArchiveTest extends ArchiveFixture {
         Path restored = restore(made.id().substring(0, 8));
 
         assertThat(shell(restored, TREE)).isEqualTo(shell(live, TREE));
-        assertThat((byte[]) Files.getAttribute(restored.resolve("large"), "user:note")).containsExactly(1, 2);
-        assertThat(Long.parseLong(shell(restored, "du -k sparse* | cut -f1").strip())).isLessThan(200);
-        assertThat(contents).extracting("id", "spec", "cluster", "nodeAddresses", "dataAt", "files", "bytes")
-                .containsExactly(made.id(), SPEC, "clinic", Map.of("a", "127.0.0.1"), TestBackups.DATA_AT, made.files(), made.bytes());
+        assertThat((byte[]) Files.getAttribute(restored.resolve("large"), "user:note"))
+                .containsExactly(1, 2);
+        assertThat(Long.parseLong(shell(restored, "du -k sparse* | cut -f1").strip()))
+                .isLessThan(200);
+        assertThat(contents)
+                .extracting("id", "spec", "cluster", "nodeAddresses", "dataAt", "files", "bytes")
+                .containsExactly(
+                        made.id(),
+                        SPEC,
+                        "clinic",
+                        Map.of("a", "127.0.0.1"),
+                        TestBackups.DATA_AT,
+                        made.files(),
+                        made.bytes());
         assertThat(made.first()).isTrue();
         listsNames(contents, layout == Layout.PARTS ? "docs/m\\xfcller" : "docs/m\uFFFDller");
         getsFiles(contents, layout == Layout.PARTS ? "docs/m\\xfcller" : "docs/m\uFFFDller");
     }
 
     private void listsNames(Archive.Contents contents, String latin) throws Exception {
-        assertThat(entries(contents, "/docs/", false)).extracting(Archive.Entry::path)
-                .containsExactlyInAnyOrder("docs/a*[b]?\\c", "docs/axb-c", "docs/deep", latin, "docs/grüße", "docs/second-name");
+        assertThat(entries(contents, "/docs/", false))
+                .extracting(Archive.Entry::path)
+                .containsExactlyInAnyOrder(
+                        "docs/a*[b]?\\c", "docs/axb-c", "docs/deep", latin, "docs/grüße", "docs/second-name");
         assertThat(entries(contents, "", true))
                 .extracting(each -> "%s %s %d %o".formatted(each.path(), each.kind(), each.bytes(), each.mode()))
                 .contains("docs/deep/file file 5 4750", "link link 0 777", "locked folder 0 555")
@@ -113,7 +125,10 @@ class ArchiveTest extends ArchiveFixture {
             Files.write(live.resolve("table"), random(2, 500_000));
             send(other, Optional.of(old));
             assertThat(other.retain(GUEST, 1, Set.of())).isEmpty();
-            assertThat(fresh.make(source, TestBackups.job(SPEC, null), Progress.NONE).replica().id()).isEqualTo(old);
+            assertThat(fresh.make(source, TestBackups.job(SPEC, null), Progress.NONE)
+                            .replica()
+                            .id())
+                    .isEqualTo(old);
         }
         fresh.restore(fresh.open(null), temp.resolve("restored"), Progress.NONE);
 
@@ -127,7 +142,8 @@ class ArchiveTest extends ArchiveFixture {
         try (Increment increment = driver.increment(GUEST, base, id)) {
             increment.writeTo(bytes);
         }
-        assertThat(to.receive(GUEST, new ByteArrayInputStream(bytes.toByteArray()))).isInstanceOf(ReceiveOutcome.Stored.class);
+        assertThat(to.receive(GUEST, new ByteArrayInputStream(bytes.toByteArray())))
+                .isInstanceOf(ReceiveOutcome.Stored.class);
         return id;
     }
 
@@ -154,14 +170,17 @@ class ArchiveTest extends ArchiveFixture {
     void aBlockDeviceComesBackAsASparseImage() throws Exception {
         Path device = Files.write(temp.resolve("device"), Arrays.copyOf(random(1, 70_000), 2_000_000));
         Files.writeString(live.resolve("vm+disk0.zvol"), "of an earlier restore");
-        Backup made = archive.make(source(Layout.FILES, Map.of("vm/disk0", device)), TestBackups.job(SPEC, GONE), Progress.NONE);
+        Backup made = archive.make(
+                source(Layout.FILES, Map.of("vm/disk0", device)), TestBackups.job(SPEC, GONE), Progress.NONE);
 
         Path restored = restore(null);
 
         assertThat(restored.resolve("vm+disk0.zvol")).hasContent("of an earlier restore");
         assertThat(restored.resolve("vm+disk0.zvol+")).hasSameBinaryContentAs(device);
-        assertThat(Long.parseLong(shell(restored, "du -k *.zvol+ | cut -f1").strip())).isLessThan(200);
+        assertThat(Long.parseLong(shell(restored, "du -k *.zvol+ | cut -f1").strip()))
+                .isLessThan(200);
         assertThat(archive.list()).extracting(Archive.Listed::id).containsExactly(made.id());
-        assertThat(Tags.needs(repository().snapshots().getLast())).containsExactly(repository().snapshots().getFirst().id());
+        assertThat(Tags.needs(repository().snapshots().getLast()))
+                .containsExactly(repository().snapshots().getFirst().id());
     }
 }

@@ -29,11 +29,20 @@ class ArchiveTroubleTest extends ArchiveFixture {
         ReadableSnapshot source = source(Layout.PARTS, Map.of());
         Files.delete(source.folder().resolve("tree/table/part-0000001"));
 
-        assertFails(Kind.SOURCE, "restic stored 5 files", () -> archive.make(source, TestBackups.job(SPEC, good.id()), Progress.NONE));
+        assertFails(
+                Kind.SOURCE,
+                "restic stored 5 files",
+                () -> archive.make(source, TestBackups.job(SPEC, good.id()), Progress.NONE));
 
-        String left = repository().snapshots().stream().filter(Tags::isBackup).toList().getLast().id();
+        String left = repository().snapshots().stream()
+                .filter(Tags::isBackup)
+                .toList()
+                .getLast()
+                .id();
         assertThat(left).isNotEqualTo(good.id());
-        assertThat(archive.list()).containsExactly(new Archive.Listed(good.id(), archive.list().getFirst().at(), TestBackups.DATA_AT));
+        assertThat(archive.list())
+                .containsExactly(
+                        new Archive.Listed(good.id(), archive.list().getFirst().at(), TestBackups.DATA_AT));
         assertThat(archive.open(null).id()).isEqualTo(good.id());
         assertFails(Kind.DAMAGED, "is incomplete", () -> archive.open(left));
     }
@@ -42,9 +51,13 @@ class ArchiveTroubleTest extends ArchiveFixture {
     void aFolderThatVanishesAfterItWasCountedFails() throws Exception {
         Files.writeString(live.resolve("only"), "one");
         ReadableSnapshot source = source(Layout.FILES, Map.of());
-        Progress vanishing = (step, done, total) -> live.toFile().renameTo(temp.resolve("away").toFile());
+        Progress vanishing = (step, done, total) ->
+                live.toFile().renameTo(temp.resolve("away").toFile());
 
-        assertFails(Kind.SOURCE, "could not be read whole", () -> archive.make(source, TestBackups.job(SPEC, GONE), vanishing));
+        assertFails(
+                Kind.SOURCE,
+                "could not be read whole",
+                () -> archive.make(source, TestBackups.job(SPEC, GONE), vanishing));
 
         assertFails(Kind.OTHER, "no complete backup", () -> archive.open(null));
     }
@@ -62,8 +75,11 @@ class ArchiveTroubleTest extends ArchiveFixture {
     @Test
     void aFalseNoteOfFailureHidesNoBackup() throws Exception {
         Backup good = backUp(Layout.PARTS, GONE);
-        String run = Tags.RUN + Tags.values(repository().snapshots().getFirst(), Tags.RUN).getFirst();
-        repository().backupStream("note", List.of("--tag", Tags.FAILED, "--tag", run), 1, out -> out.write(1), Progress.NONE);
+        String run = Tags.RUN
+                + Tags.values(repository().snapshots().getFirst(), Tags.RUN).getFirst();
+        repository()
+                .backupStream(
+                        "note", List.of("--tag", Tags.FAILED, "--tag", run), 1, out -> out.write(1), Progress.NONE);
 
         assertThat(archive.list()).extracting(Archive.Listed::id).containsExactly(good.id());
     }
@@ -73,7 +89,8 @@ class ArchiveTroubleTest extends ArchiveFixture {
         Files.write(live.resolve("table"), random(1, 600_000));
         backUp(Layout.PARTS, GONE);
         try (Stream<Path> packs = Files.walk(vault.folder().resolve(GUEST).resolve("data"))) {
-            Path pack = packs.max(Comparator.comparingLong(each -> each.toFile().length())).orElseThrow();
+            Path pack = packs.max(Comparator.comparingLong(each -> each.toFile().length()))
+                    .orElseThrow();
             byte[] bytes = Files.readAllBytes(pack);
             bytes[bytes.length / 2] ^= 1;
             Files.delete(pack);
@@ -96,7 +113,10 @@ class ArchiveTroubleTest extends ArchiveFixture {
         archive.make(source, TestBackups.job(SPEC, GONE), Progress.NONE);
 
         assertFails(Kind.DAMAGED, "SHA-256", () -> restore(null));
-        assertFails(Kind.DAMAGED, "SHA-256", () -> archive.get(archive.open(null), "table", temp.resolve("got"), Progress.NONE));
+        assertFails(
+                Kind.DAMAGED,
+                "SHA-256",
+                () -> archive.get(archive.open(null), "table", temp.resolve("got"), Progress.NONE));
         assertThat(temp.resolve("got")).doesNotExist();
     }
 

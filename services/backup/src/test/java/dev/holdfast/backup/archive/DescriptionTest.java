@@ -26,8 +26,16 @@ class DescriptionTest {
 
     static Description description(long bytes) {
         return new Description(
-                "name: db\nport: 80\nprobe: {kind: tcp}\ncommand: [nohup, serve]\n", List.of("nohup", "serve"), "clinic", "id",
-                Map.of("a", "10.0.0.1"), "b", TestBackups.DATA_AT, Layout.FILES, "files", new Counts(3, 2, bytes, 2, bytes),
+                "name: db\nport: 80\nprobe: {kind: tcp}\ncommand: [nohup, serve]\n",
+                List.of("nohup", "serve"),
+                "clinic",
+                "id",
+                Map.of("a", "10.0.0.1"),
+                "b",
+                TestBackups.DATA_AT,
+                Layout.FILES,
+                "files",
+                new Counts(3, 2, bytes, 2, bytes),
                 List.of(new Description.Device("disk.zvol", "0123abcd", 9, 4)));
     }
 
@@ -37,25 +45,30 @@ class DescriptionTest {
 
     @Test
     void theFirstVersionIsReadAndWritten() throws Exception {
-        assertThat(decode(VERSION_1)).isEqualTo(description(7)).isEqualTo(Description.decode(description(7).encode()));
+        assertThat(decode(VERSION_1))
+                .isEqualTo(description(7))
+                .isEqualTo(Description.decode(description(7).encode()));
     }
 
     @Test
     void aCommandThatANewGuestMayNotHaveIsStillRead() throws Exception {
-        String handingOver =
-                VERSION_1.replace("\"nohup\", \"serve\"", "\"docker\", \"run\", \"db\"").replace("nohup, serve", "docker, run, db");
+        String handingOver = VERSION_1
+                .replace("\"nohup\", \"serve\"", "\"docker\", \"run\", \"db\"")
+                .replace("nohup, serve", "docker, run, db");
 
         assertThat(decode(handingOver).spec().command()).containsExactly("docker", "run", "db");
     }
 
     @Test
     void aNewerVersionIsNoDamage() {
-        ArchiveFixture.assertFails(Kind.OTHER, "newer release", () -> decode(VERSION_1.replace("\"version\": 1", "\"version\": 2")));
+        ArchiveFixture.assertFails(
+                Kind.OTHER, "newer release", () -> decode(VERSION_1.replace("\"version\": 1", "\"version\": 2")));
     }
 
     @Test
     void namesThatLeadOutOfTheFolderAreRefused() {
-        assertThatThrownBy(() -> decode(VERSION_1.replace("disk.zvol", "../disk"))).isInstanceOf(SnapshotDamaged.class);
+        assertThatThrownBy(() -> decode(VERSION_1.replace("disk.zvol", "../disk")))
+                .isInstanceOf(SnapshotDamaged.class);
         assertThatThrownBy(() -> decode(VERSION_1.replace("\"folder\": \"files\"", "\"folder\": \"..\"")))
                 .isInstanceOf(SnapshotDamaged.class);
     }
@@ -71,6 +84,8 @@ class DescriptionTest {
 
         survey.add(new Node("/volume/a", "file", 0, 0, ""));
 
-        assertThatThrownBy(survey::requireSafe).isInstanceOf(SnapshotDamaged.class).hasMessageContaining("/volume/a");
+        assertThatThrownBy(survey::requireSafe)
+                .isInstanceOf(SnapshotDamaged.class)
+                .hasMessageContaining("/volume/a");
     }
 }

@@ -34,8 +34,13 @@ class InNodeTest {
         TestTarget.needTools();
         String request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=vault"
                 + " -addext subjectAltName=DNS:localhost -keyout key.pem -out vault.pem 2>/dev/null";
-        assertThat(new ProcessBuilder("sh", "-c", request).directory(temp.toFile()).start().waitFor()).isZero();
-        String byNumber = TestTarget.onOwnServer("--cert=" + temp.resolve("vault.pem"), "--key=" + temp.resolve("key.pem"))
+        assertThat(new ProcessBuilder("sh", "-c", request)
+                        .directory(temp.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        String byNumber = TestTarget.onOwnServer(
+                        "--cert=" + temp.resolve("vault.pem"), "--key=" + temp.resolve("key.pem"))
                 .target()
                 .address();
         String certificate = Files.readString(temp.resolve("vault.pem"));
@@ -70,7 +75,11 @@ class InNodeTest {
             String address = "rest:http://127.0.0.1:" + server.getAddress().getPort();
 
             List<String> results = SmallNode.backUp(
-                    temp, restic.toString(), at(address + "/long"), at(address + "/endless-name"), at(address + "/endless-file"));
+                    temp,
+                    restic.toString(),
+                    at(address + "/long"),
+                    at(address + "/endless-name"),
+                    at(address + "/endless-file"));
 
             assertThat(results).hasSize(3);
             assertThat(results.get(0)).contains("the last word");
@@ -96,7 +105,8 @@ class InNodeTest {
                 out.write('a');
             }
             for (long file = 0; isList && file < 150_000; file++) {
-                out.write(("a".repeat(58) + (100_000 + file) + "\",\"size\":1},{\"name\":\"").getBytes(StandardCharsets.UTF_8));
+                out.write(("a".repeat(58) + (100_000 + file) + "\",\"size\":1},{\"name\":\"")
+                        .getBytes(StandardCharsets.UTF_8));
             }
             out.write("\"}]".getBytes(StandardCharsets.UTF_8));
         }

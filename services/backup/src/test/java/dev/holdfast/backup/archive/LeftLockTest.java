@@ -57,7 +57,8 @@ class LeftLockTest {
     void anExclusiveLockStays() throws Exception {
         // It holds its lock while it waits for the new password.
         Path pipe = temp.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
         killOnceLocked("restic", "key", "passwd", "--no-cache", "--new-password-file", pipe.toString());
 
         assertThatThrownBy(this::backUp).hasMessageContaining("locked");
@@ -81,8 +82,11 @@ class LeftLockTest {
     private Process elsewhere(String... command) throws IOException {
         List<String> all = new ArrayList<>(ELSEWHERE);
         all.addAll(List.of(command));
-        ProcessBuilder builder = new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().putAll(Map.of("RESTIC_REPOSITORY", locks.getParent().toString(), "RESTIC_PASSWORD", TestTarget.PASSWORD));
+        ProcessBuilder builder =
+                new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment()
+                .putAll(Map.of(
+                        "RESTIC_REPOSITORY", locks.getParent().toString(), "RESTIC_PASSWORD", TestTarget.PASSWORD));
         return builder.start();
     }
 }

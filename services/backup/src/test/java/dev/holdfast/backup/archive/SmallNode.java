@@ -36,19 +36,31 @@ final class SmallNode {
     /** One line for each target: "made", or why not. */
     static List<String> backUp(Path temp, String restic, Target... targets) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m", "-XX:+UseSerialGC",
-                "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
-                "-Djdk.net.hosts.file=" + Files.createFile(temp.resolve("hosts")), "-cp", System.getProperty("java.class.path"),
-                SmallNode.class.getName(), temp.toString(), restic));
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx64m",
+                "-XX:+UseSerialGC",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djdk.net.hosts.file=" + Files.createFile(temp.resolve("hosts")),
+                "-cp",
+                System.getProperty("java.class.path"),
+                SmallNode.class.getName(),
+                temp.toString(),
+                restic));
         for (Target target : targets) {
-            command.add(Files.writeString(Files.createTempFile(temp, "vault", ".yaml"), TargetFile.text(target)).toString());
+            command.add(Files.writeString(Files.createTempFile(temp, "vault", ".yaml"), TargetFile.text(target))
+                    .toString());
         }
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         List<String> lines = process.inputReader().lines().toList();
         if (process.waitFor() != 0) {
             throw new AssertionError(String.join("\n", lines));
         }
-        return lines.stream().filter(line -> line.startsWith("=")).map(line -> line.substring(1)).toList();
+        return lines.stream()
+                .filter(line -> line.startsWith("="))
+                .map(line -> line.substring(1))
+                .toList();
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -60,11 +72,12 @@ final class SmallNode {
         fillHeap();
         RunOptions node = RunOptions.NODE;
         for (String file : List.of(arguments).subList(2, arguments.length)) {
-            Target target =
-                    TargetFile.read(Path.of(file)).with(new RunOptions(arguments[1], node.silence(), node.retries(), node.grace(), true));
+            Target target = TargetFile.read(Path.of(file))
+                    .with(new RunOptions(arguments[1], node.silence(), node.retries(), node.grace(), true));
             try {
                 TargetServer.facts(target);
-                new Archive(target, "db", temp.resolve("work")).make(replica, TestBackups.job(SPEC, null), Progress.NONE);
+                new Archive(target, "db", temp.resolve("work"))
+                        .make(replica, TestBackups.job(SPEC, null), Progress.NONE);
                 System.out.println("=made");
             } catch (BackupException failed) {
                 System.out.println("=" + failed.getMessage());
@@ -77,7 +90,9 @@ final class SmallNode {
         ClassLoader.getSystemResource("no-such-resource");
         System.gc();
         Runtime java = Runtime.getRuntime();
-        for (long free = java.maxMemory() - java.totalMemory() + java.freeMemory(); free > SPARE_BYTES; free -= 1 << 16) {
+        for (long free = java.maxMemory() - java.totalMemory() + java.freeMemory();
+                free > SPARE_BYTES;
+                free -= 1 << 16) {
             BALLAST.add(new byte[1 << 16]);
         }
     }

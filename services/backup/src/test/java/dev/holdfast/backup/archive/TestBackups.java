@@ -42,7 +42,11 @@ public final class TestBackups {
         Path own = Files.createTempDirectory(Files.createDirectories(scratch), "backup");
         VolumeDriver driver = DirectoryDriver.open(own.resolve("volumes"));
         driver.create(guest);
-        if (new ProcessBuilder("cp", "-a", files + "/.", driver.livePath(guest).toString()).inheritIO().start().waitFor() != 0) {
+        if (new ProcessBuilder("cp", "-a", files + "/.", driver.livePath(guest).toString())
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                != 0) {
             throw new IOException("cannot copy " + files);
         }
         try (ReadableSnapshot source = driver.read(guest, snapshot(driver, guest, 1))) {
@@ -58,8 +62,15 @@ public final class TestBackups {
     /** Takes a snapshot of the guest's live volume, and gives its id. */
     public static String snapshot(VolumeDriver driver, String guest, long sequence) {
         SnapshotOutcome outcome = driver.snapshot(new SnapshotRequest(
-                guest, 1, sequence, "a", new Incarnation(1, 1), () -> Duration.ofSeconds(sequence), Pause.NOT_RUNNING,
-                Duration.ofSeconds(30), null));
+                guest,
+                1,
+                sequence,
+                "a",
+                new Incarnation(1, 1),
+                () -> Duration.ofSeconds(sequence),
+                Pause.NOT_RUNNING,
+                Duration.ofSeconds(30),
+                null));
         if (outcome instanceof SnapshotOutcome.Taken taken) {
             return taken.snapshot().id();
         }

@@ -55,7 +55,8 @@ class CatalogueTest {
         catalogue.admit("keys-only");
 
         assertThat(catalogue.guests()).containsExactly("keys-only", "unnamed");
-        assertThat(new Repository(vault.target(), "keys-only", work).snapshots()).isEmpty();
+        assertThat(new Repository(vault.target(), "keys-only", work).snapshots())
+                .isEmpty();
     }
 
     @Test
@@ -78,7 +79,8 @@ class CatalogueTest {
     void aNodeMakesNothingOnATargetWithoutACatalogue() {
         TestTarget vault = TestTarget.empty();
 
-        assertThatThrownBy(() -> new Catalogue(vault.target(), work).admit("db")).hasMessageContaining("backup target set");
+        assertThatThrownBy(() -> new Catalogue(vault.target(), work).admit("db"))
+                .hasMessageContaining("backup target set");
 
         assertThat(vault.folder()).isEmptyDirectory();
     }

@@ -26,7 +26,11 @@ class TargetFileTest {
     void theExampleIsATarget() throws BackupException {
         assertThat(TargetFile.read(Path.of("../../infra/examples/backup/vault.yaml")))
                 .isEqualTo(new Target(
-                        "vault", "rest:https://node:change-this-login@vault.example:8000/", "change-this-password", null, 20 << 20));
+                        "vault",
+                        "rest:https://node:change-this-login@vault.example:8000/",
+                        "change-this-password",
+                        null,
+                        20 << 20));
     }
 
     @Test

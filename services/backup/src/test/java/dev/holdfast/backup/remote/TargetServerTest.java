@@ -40,7 +40,8 @@ class TargetServerTest {
 
     @Test
     void aWrongLoginIsNotTakenForARefusalToDelete() {
-        Target wrong = new Target("vault", TestTarget.create().target().address().replace("node:", "x:"), "key", null, 0);
+        Target wrong =
+                new Target("vault", TestTarget.create().target().address().replace("node:", "x:"), "key", null, 0);
 
         assertThatThrownBy(() -> TargetServer.facts(wrong)).hasMessageContaining("refuses the login");
     }
@@ -50,8 +51,13 @@ class TargetServerTest {
         TestTarget.needTools();
         String request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=vault"
                 + " -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out vault.pem 2>/dev/null && cat key.pem vault.pem > both.pem";
-        assertThat(new ProcessBuilder("sh", "-c", request).directory(temp.toFile()).start().waitFor()).isZero();
-        TestTarget vault = TestTarget.onOwnServer("--cert=" + temp.resolve("vault.pem"), "--key=" + temp.resolve("key.pem"));
+        assertThat(new ProcessBuilder("sh", "-c", request)
+                        .directory(temp.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        TestTarget vault =
+                TestTarget.onOwnServer("--cert=" + temp.resolve("vault.pem"), "--key=" + temp.resolve("key.pem"));
         Path file = vault.writeFile(temp.resolve("vault.yaml"));
         Files.writeString(file, "certificate: both.pem\n", StandardOpenOption.APPEND);
         NodeFolder node = new NodeFolder(temp.resolve("a"));
@@ -59,11 +65,15 @@ class TargetServerTest {
         Files.delete(temp.resolve("both.pem"));
 
         Target trusting = TargetFile.ofNode(node, "vault");
-        assertThat(TargetFile.path(node, "vault")).content().contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
+        assertThat(TargetFile.path(node, "vault"))
+                .content()
+                .contains("BEGIN CERTIFICATE")
+                .doesNotContain("PRIVATE KEY");
         assertThat(TargetServer.facts(trusting).refusesDeletion()).isFalse();
         assertThat(new Catalogue(trusting, temp).guests()).isEmpty();
 
-        Target doubting = vault.target().with(RunOptions.NODE.withLimits(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)));
+        Target doubting = vault.target()
+                .with(RunOptions.NODE.withLimits(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)));
         assertThatThrownBy(() -> TargetServer.facts(doubting)).hasMessageContaining("shows a certificate");
         assertThatThrownBy(new Catalogue(doubting, temp)::guests).hasMessageContaining("shows a certificate");
     }

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class RepositoryTest {
 
-    private static final RunOptions NO_RETRIES = RunOptions.NODE.withLimits(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(20));
+    private static final RunOptions NO_RETRIES =
+            RunOptions.NODE.withLimits(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(20));
 
     @TempDir
     private Path temp;
@@ -66,7 +67,8 @@ class RepositoryTest {
         Files.writeString(source.resolve("text"), "0123456789".repeat(100_000));
         List<Long> shown = new CopyOnWriteArrayList<>();
 
-        Repository.Summary made = repository.backup(source, List.of("--host", "db", "--tag", "one", "."), (_, done, _) -> shown.add(done));
+        Repository.Summary made = repository.backup(
+                source, List.of("--host", "db", "--tag", "one", "."), (_, done, _) -> shown.add(done));
         repository.restore(made.id(), temp.resolve("back"), List.of(), made.bytes(), Progress.NONE);
 
         assertThat(temp.resolve("back/data")).hasBinaryContent(data);
@@ -83,7 +85,8 @@ class RepositoryTest {
     @Test
     void aStreamComesBackUnderAnUploadLimit() throws Exception {
         Repository limited = at(new Target("vault", vault.target().address(), TestTarget.PASSWORD, null, 20 << 20));
-        String id = limited.backupStream("disk", List.of(), data.length, out -> out.write(data), Progress.NONE).id();
+        String id = limited.backupStream("disk", List.of(), data.length, out -> out.write(data), Progress.NONE)
+                .id();
 
         ByteArrayOutputStream back = new ByteArrayOutputStream();
         repository.dump(id, "/disk", back);
@@ -100,9 +103,13 @@ class RepositoryTest {
             throw new IOException("zfs send ended with 1");
         };
 
-        assertFails(() -> repository.backupStream("disk", List.of(), data.length, breaks, Progress.NONE), Kind.SOURCE, "zfs send ended");
         assertFails(
-                () -> repository.backupStream("disk", List.of(), data.length + 1, out -> out.write(data), Progress.NONE),
+                () -> repository.backupStream("disk", List.of(), data.length, breaks, Progress.NONE),
+                Kind.SOURCE,
+                "zfs send ended");
+        assertFails(
+                () -> repository.backupStream(
+                        "disk", List.of(), data.length + 1, out -> out.write(data), Progress.NONE),
                 Kind.SOURCE,
                 "300000 bytes instead of 300001");
 
@@ -120,7 +127,8 @@ class RepositoryTest {
     void aNodeCannotDeleteABackup() throws Exception {
         String id = backUp();
 
-        BackupException refused = catchThrowableOfType(BackupException.class, () -> repository.run(List.of("forget", id), _ -> {}));
+        BackupException refused =
+                catchThrowableOfType(BackupException.class, () -> repository.run(List.of("forget", id), _ -> {}));
 
         assertThat(refused).hasMessageContaining("does not let this login delete");
         assertThat(repository.snapshots()).extracting(ResticSnapshot::id).containsExactly(id);
@@ -147,10 +155,14 @@ class RepositoryTest {
             Repository silent = new Repository(mute.with(brief), "db", temp.resolve("work"));
 
             assertFails(silent::snapshots, Kind.UNREACHABLE, "did not answer for 400 ms");
-            assertFails(() -> silent.backup(source, List.of("."), Progress.NONE), Kind.UNREACHABLE, "did not answer for 400 ms");
+            assertFails(
+                    () -> silent.backup(source, List.of("."), Progress.NONE),
+                    Kind.UNREACHABLE,
+                    "did not answer for 400 ms");
         }
         assertFails(at(mute)::snapshots, Kind.UNREACHABLE, "refuses connections");
-        assertFails(() -> at(mute).backup(source, List.of("."), Progress.NONE), Kind.UNREACHABLE, "refuses connections");
+        assertFails(
+                () -> at(mute).backup(source, List.of("."), Progress.NONE), Kind.UNREACHABLE, "refuses connections");
     }
 
     @Test
@@ -158,10 +170,22 @@ class RepositoryTest {
         String address = vault.target().address();
         Repository missing = new Repository(vault.target().with(NO_RETRIES), "web", temp.resolve("work"));
 
-        assertFails(at(new Target("vault", address, "password", null, 0))::snapshots, Kind.WRONG_PASSWORD, "backup target set");
-        assertFails(at(new Target("vault", address.replace("node:", "x:"), "other", null, 0))::snapshots, Kind.UNREACHABLE, "the login");
-        assertFails(() -> missing.backup(source, List.of("."), Progress.NONE), Kind.NO_REPOSITORY, "backup target renew vault web");
-        assertFails(new Repository(vault.fullRights(), "web", temp.resolve("work"))::snapshots, Kind.NO_REPOSITORY, "is mounted");
+        assertFails(
+                at(new Target("vault", address, "password", null, 0))::snapshots,
+                Kind.WRONG_PASSWORD,
+                "backup target set");
+        assertFails(
+                at(new Target("vault", address.replace("node:", "x:"), "other", null, 0))::snapshots,
+                Kind.UNREACHABLE,
+                "the login");
+        assertFails(
+                () -> missing.backup(source, List.of("."), Progress.NONE),
+                Kind.NO_REPOSITORY,
+                "backup target renew vault web");
+        assertFails(
+                new Repository(vault.fullRights(), "web", temp.resolve("work"))::snapshots,
+                Kind.NO_REPOSITORY,
+                "is mounted");
 
         assertThat(vault.folder().resolve("web")).doesNotExist();
     }
@@ -169,14 +193,22 @@ class RepositoryTest {
     @Test
     void damageIsFoundAlsoByTheNodeThatHasTheBackupInItsCache() throws Exception {
         String id = backUp();
-        Path trees = files("data").stream().min(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
+        Path trees = files("data").stream()
+                .min(Comparator.comparingLong(file -> file.toFile().length()))
+                .orElseThrow();
 
         Files.write(trees, new byte[(int) Files.size(trees)]);
-        assertFails(() -> repository.restore(id, temp.resolve("back"), List.of(), 0, Progress.NONE), Kind.DAMAGED, "older backup");
+        assertFails(
+                () -> repository.restore(id, temp.resolve("back"), List.of(), 0, Progress.NONE),
+                Kind.DAMAGED,
+                "older backup");
 
         Files.delete(trees);
         assertFails(() -> repository.dump(id, "/data", OutputStream.nullOutputStream()), Kind.DAMAGED, "older backup");
-        assertFails(() -> repository.dump("0".repeat(64), "/data", OutputStream.nullOutputStream()), Kind.DAMAGED, "thinned out");
+        assertFails(
+                () -> repository.dump("0".repeat(64), "/data", OutputStream.nullOutputStream()),
+                Kind.DAMAGED,
+                "thinned out");
     }
 
     @Test

@@ -38,7 +38,9 @@ class ResticProcessTest {
                 grep -q LEAK-key "$RESTIC_PASSWORD_FILE" && echo "nice $(( $(nice) - $(cut -d" " -f19 /proc/$PPID/stat) ))"
                 """, Duration.ofMinutes(1)).run(List.of("ls"), seen::add);
 
-        assertThat(seen).containsSequence("mode 600", "mode 600", "mode 700").contains("GOMAXPROCS=1", "ls --no-lock --no-cache");
+        assertThat(seen)
+                .containsSequence("mode 600", "mode 600", "mode 700")
+                .contains("GOMAXPROCS=1", "ls --no-lock --no-cache");
         assertThat(seen).contains("oom 1000");
         assertThat(seen).noneMatch(line -> line.contains("LEAK") || line.startsWith("HOME="));
         assertThat(seen.getLast()).matches("nice [1-9][0-9]?");
@@ -66,17 +68,21 @@ class ResticProcessTest {
                 while :; do echo '{"message_type":"status","bytes_done":5}'; sleep 0.2; done
                 """, Duration.ofMillis(700));
 
-        assertThatThrownBy(() -> repository.backup(temp, List.of("."), Progress.NONE)).hasMessageContaining("did not answer");
+        assertThatThrownBy(() -> repository.backup(temp, List.of("."), Progress.NONE))
+                .hasMessageContaining("did not answer");
 
-        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(temp.resolve("restic.pid")).strip()))).isEmpty();
+        assertThat(ProcessHandle.of(Long.parseLong(
+                        Files.readString(temp.resolve("restic.pid")).strip())))
+                .isEmpty();
         assertThat(temp.resolve("restic.unlocked")).exists();
     }
 
     @Test
     void aRestoreThatPrintsNothingShowsProgressByWhatItWrites() throws Exception {
         Path heard = temp.resolve("restic.heard");
-        Repository repository =
-                repository("printf '%0500000d' 0 > /dev/null; until [ -e \"$0.heard\" ]; do sleep 0.05; done", Duration.ofMinutes(1), true);
+        Repository repository = repository(
+                "printf '%0500000d' 0 > /dev/null; until [ -e \"$0.heard\" ]; do sleep 0.05; done",
+                Duration.ofMinutes(1), true);
 
         repository.restore("id", temp.resolve("back"), List.of(), 1_000_000, (_, done, total) -> {
             if (done >= 500_000 && done < total) {
@@ -95,8 +101,10 @@ class ResticProcessTest {
                 Duration.ofMinutes(1),
                 true);
 
-        assertThatThrownBy(() -> repository.restore("id", temp, List.of(), 0, Progress.NONE)).hasMessageContaining("was thinned out while");
-        assertThatThrownBy(() -> repository.restore("id", temp, List.of(), 0, Progress.NONE)).hasMessageContaining("damaged or missing");
+        assertThatThrownBy(() -> repository.restore("id", temp, List.of(), 0, Progress.NONE))
+                .hasMessageContaining("was thinned out while");
+        assertThatThrownBy(() -> repository.restore("id", temp, List.of(), 0, Progress.NONE))
+                .hasMessageContaining("damaged or missing");
     }
 
     @Test
@@ -122,8 +130,8 @@ class ResticProcessTest {
         Repository repository = repository("for last; do :; done; exit $last", Duration.ofMinutes(1));
 
         Map.of("10", "has no repository", "11", "locked", "12", "password does not open")
-                .forEach((code, words) ->
-                        assertThatThrownBy(() -> repository.run(List.of("ls", code), _ -> {})).hasMessageContaining(words));
+                .forEach((code, words) -> assertThatThrownBy(() -> repository.run(List.of("ls", code), _ -> {}))
+                        .hasMessageContaining(words));
     }
 
     @Test
@@ -134,7 +142,8 @@ class ResticProcessTest {
                 exit 1
                 """, Duration.ofMinutes(1));
 
-        assertThatThrownBy(() -> repository.backup(temp, List.of("."), Progress.NONE)).hasMessageContaining("because it is full");
+        assertThatThrownBy(() -> repository.backup(temp, List.of("."), Progress.NONE))
+                .hasMessageContaining("because it is full");
     }
 
     @Test
@@ -153,7 +162,8 @@ class ResticProcessTest {
         Path program = temp.resolve("restic");
         Files.writeString(program, "#!/bin/sh\n[ \"$1\" = version ] && { echo restic 0.18.1; exit; }\n" + script);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
-        RunOptions options = new RunOptions(program.toString(), silence, Duration.ofMinutes(1), Duration.ofMillis(1500), true);
+        RunOptions options =
+                new RunOptions(program.toString(), silence, Duration.ofMinutes(1), Duration.ofMillis(1500), true);
         Target target = new Target("vault", isFolder ? temp.toString() : ADDRESS, "LEAK-key", null, 0, options);
         return new Repository(target, "db", temp.resolve("work"));
     }

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class WatchTest {
 
-    private static final String RETRY = "Save(<data/0a1b>) returned error, retrying after 1s: server response unexpected (500)";
+    private static final String RETRY =
+            "Save(<data/0a1b>) returned error, retrying after 1s: server response unexpected (500)";
 
     private final Watch watch = new Watch(RunOptions.NODE);
 
@@ -23,7 +24,8 @@ class WatchTest {
     void aSilentTargetIsReportedWithinSixMinutes() {
         RunOptions node = RunOptions.NODE;
 
-        assertThat(node.silence().plus(node.grace()).plus(node.grace().dividedBy(2))).isLessThan(Duration.ofMinutes(6));
+        assertThat(node.silence().plus(node.grace()).plus(node.grace().dividedBy(2)))
+                .isLessThan(Duration.ofMinutes(6));
     }
 
     @Test

@@ -92,10 +92,9 @@ public final class InPlace {
         try (Staging staging = new Staging(site.node(), name)) {
             Optional<RestoreNote> before = unfinished();
             Rules untied = before.map(RestoreNote::untied).orElse(null);
-            isTaken =
-                    before.filter(note -> note.whole() && note.backup().equals(id))
-                                    .isPresent()
-                            && !staging.isWaiting();
+            isTaken = before.filter(note -> note.whole() && note.backup().equals(id))
+                            .isPresent()
+                    && !staging.isWaiting();
             if (!isTaken) {
                 staging.stage(
                         Purpose.REPLACE, id, untied, folder -> site.fetcher().fetch(backup, folder));
@@ -112,7 +111,9 @@ public final class InPlace {
                 node,
                 "%s runs on %s from %s.%nIts earlier data is kept there as the branch %s. See './holdfast replicas'."
                                 .formatted(name, node, backup.named(), Replacement.BRANCH)
-                        + (isTaken ? "%nThis run changed no data: it went on with an earlier restore.".formatted() : ""),
+                        + (isTaken
+                                ? "%nThis run changed no data: it went on with an earlier restore.".formatted()
+                                : ""),
                 notes);
     }
 
@@ -130,7 +131,10 @@ public final class InPlace {
     private static boolean isTied(Rules now, Rules untied, String node) {
         boolean isPart = !now.allowed().isEmpty()
                 && (untied.allowed().isEmpty() || untied.allowed().containsAll(now.allowed()))
-                && now.preferred().equals(untied.preferred().stream().filter(now.allowed()::contains).toList());
+                && now.preferred()
+                        .equals(untied.preferred().stream()
+                                .filter(now.allowed()::contains)
+                                .toList());
         return !now.equals(untied) && (isPart || now.equals(new Rules(List.of(node), List.of())));
     }
 

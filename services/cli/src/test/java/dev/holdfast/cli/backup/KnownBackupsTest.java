@@ -44,13 +44,7 @@ class KnownBackupsTest {
                         "db",
                         new Known(
                                 keep,
-                                Map.of(
-                                        "untried",
-                                        Verdict.NOT_PROVEN,
-                                        "good",
-                                        Verdict.PROVEN,
-                                        "rotten",
-                                        Verdict.FAILED),
+                                Map.of("untried", Verdict.NOT_PROVEN, "good", Verdict.PROVEN, "rotten", Verdict.FAILED),
                                 Map.of("untried", Instant.EPOCH, "good", Instant.EPOCH, "rotten", Instant.EPOCH))));
     }
 

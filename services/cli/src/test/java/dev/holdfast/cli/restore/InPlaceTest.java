@@ -155,7 +155,8 @@ class InPlaceTest {
         Instant made = Instant.ofEpochSecond(100);
         List<Archive.Listed> listed = List.of(new Archive.Listed("first", made, made));
 
-        assertThat(Choice.of("shop", inPlace.resuming(new Choice.Wish(null, made.plusSeconds(1))), listed, null).id())
+        assertThat(Choice.of("shop", inPlace.resuming(new Choice.Wish(null, made.plusSeconds(1))), listed, null)
+                        .id())
                 .isEqualTo("first");
         Choice.Wish earlier = inPlace.resuming(new Choice.Wish(null, made.minusSeconds(1)));
         assertThatThrownBy(() -> Choice.of("shop", earlier, listed, null)).hasMessageContaining("--backup ID");

@@ -61,7 +61,11 @@ record BackupNodes(List<String> ranked, String obstacle) {
 
     /** A large volume may take longer to send than it stays fresh. Then the newest replica will do, if it is young for a backup. */
     private static BackupNodes forRunning(ClusterState state, GuestState guest, GuestPhase.Running running) {
-        Duration limit = guest.spec().replication().interval().multipliedBy(FRESH_INTERVALS).plus(ON_ITS_WAY);
+        Duration limit = guest.spec()
+                .replication()
+                .interval()
+                .multipliedBy(FRESH_INTERVALS)
+                .plus(ON_ITS_WAY);
         boolean isPaused = guest.replication().isPaused();
         BackupNodes fresh = holding(
                 state,
@@ -88,8 +92,11 @@ record BackupNodes(List<String> ranked, String obstacle) {
     /** The nodes that could get a new replica and back it up, the best first. */
     static List<String> receivers(ClusterState state, GuestState guest) {
         return state.settings().nodes().stream()
-                .filter(node -> !guest.liveCopies().contains(node) && guest.spec().replication().isTarget(node) && isInService(state, node))
-                .sorted(Comparator.<String, Boolean>comparing(node -> state.node(node).poolTrouble() != null)
+                .filter(node -> !guest.liveCopies().contains(node)
+                        && guest.spec().replication().isTarget(node)
+                        && isInService(state, node))
+                .sorted(Comparator.<String, Boolean>comparing(
+                                node -> state.node(node).poolTrouble() != null)
                         .thenComparing(untriedFirst(guest.backups().times().makeRetry()))
                         .thenComparing(node -> !guest.replicas().containsKey(node))
                         .thenComparing(leastBusyFirst(state)))

@@ -102,7 +102,9 @@ final class BackupRequests {
         String name = guest.name();
         if (guest.phase() instanceof GuestPhase.Running running) {
             String owner = running.runner().node();
-            return state.node(owner).isLive() ? null : name + " ran on " + owner + ", which is not live; ask again when it runs";
+            return state.node(owner).isLive()
+                    ? null
+                    : name + " ran on " + owner + ", which is not live; ask again when it runs";
         }
         if (!StoppedBackup.isStopped(guest)) {
             return name + " is neither running nor stopped; ask again when it is one of the two ('status' shows it)";

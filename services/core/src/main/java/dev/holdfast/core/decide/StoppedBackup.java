@@ -26,7 +26,8 @@ final class StoppedBackup {
 
     /** Whether it was told to stop, and runs nowhere. */
     static boolean isStopped(GuestState guest) {
-        return standsStill(guest) && (guest.requested() == RequestedState.STOPPED || guest.requested() == RequestedState.DISABLED);
+        return standsStill(guest)
+                && (guest.requested() == RequestedState.STOPPED || guest.requested() == RequestedState.DISABLED);
     }
 
     private static boolean standsStill(GuestState guest) {
@@ -40,16 +41,25 @@ final class StoppedBackup {
     /** Whether the last writer's volume is there and still the newest. */
     static boolean hasItsVolume(ClusterState state, GuestState guest) {
         String writer = guest.lastWriter().node();
-        return state.node(writer).isLive() && guest.liveCopies().contains(writer) && !guest.asideAsked().containsKey(writer);
+        return state.node(writer).isLive()
+                && guest.liveCopies().contains(writer)
+                && !guest.asideAsked().containsKey(writer);
     }
 
     /** There must be a receiver. */
     static void ask(Turn turn, GuestState guest) {
         NodeState writer = turn.state().node(guest.lastWriter().node());
-        NodeState target = turn.state().node(BackupNodes.receivers(turn.state(), guest).getFirst());
-        turn.decide(Rule.BACKUP, new GuestEvent.ReplicateFinal(
-                guest.name(), Starts.newestEpochOn(writer, guest), writer.name(), writer.incarnation(), target.name(),
-                target.incarnation()));
+        NodeState target =
+                turn.state().node(BackupNodes.receivers(turn.state(), guest).getFirst());
+        turn.decide(
+                Rule.BACKUP,
+                new GuestEvent.ReplicateFinal(
+                        guest.name(),
+                        Starts.newestEpochOn(writer, guest),
+                        writer.name(),
+                        writer.incarnation(),
+                        target.name(),
+                        target.incarnation()));
         Runner asked = new Runner(writer.name(), writer.incarnation(), NO_RUN);
         turn.observe(state -> BackupObservation.awaited(state, guest.name(), asked, null));
     }
@@ -63,7 +73,9 @@ final class StoppedBackup {
                 && failed.incarnation().equals(wait.asked().incarnation())
                 && !hasArrived(guest, wait)) {
             BackupRequests.giveUp(
-                    turn, guest.name(), "its volume did not reach " + StoredText.of(failed.target()) + " ("
+                    turn,
+                    guest.name(),
+                    "its volume did not reach " + StoredText.of(failed.target()) + " ("
                             + BackupReports.text(failed.reason()) + "); ask again");
         }
     }
@@ -84,14 +96,18 @@ final class StoppedBackup {
     }
 
     private static boolean hasArrived(GuestState guest, BackupWait wait) {
-        return wait.needs() != null && guest.replicas().values().stream().anyMatch(replica -> replica.isAtLeast(wait.needs()));
+        return wait.needs() != null
+                && guest.replicas().values().stream().anyMatch(replica -> replica.isAtLeast(wait.needs()));
     }
 
     /** The target may have reported this snapshot first. Any other replica that is as new shows that the writer's disk went back. */
     private static void take(Turn turn, GuestState guest, BackupWait wait, Snapshot last) {
-        if (guest.replicas().values().stream().anyMatch(replica -> !replica.id().equals(last.id()) && replica.isAtLeast(last))) {
+        if (guest.replicas().values().stream()
+                .anyMatch(replica -> !replica.id().equals(last.id()) && replica.isAtLeast(last))) {
             BackupRequests.giveUp(
-                    turn, guest.name(), "its volume on " + wait.asked().node() + " is older than a replica; start it and ask again");
+                    turn,
+                    guest.name(),
+                    "its volume on " + wait.asked().node() + " is older than a replica; start it and ask again");
             return;
         }
         turn.decide(Rule.OWN_REPORT, new GuestEvent.FinalSnapshotKnown(guest.name(), last));

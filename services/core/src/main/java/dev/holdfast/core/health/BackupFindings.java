@@ -109,8 +109,7 @@ public final class BackupFindings {
                                         ? check
                                         : "'replicas " + name + "' shows its replicas; fix the cause")
                                 + again);
-            case TARGET_UNREACHABLE ->
-                warning(name, "is not backed up: " + failure.reason(), check + again);
+            case TARGET_UNREACHABLE -> warning(name, "is not backed up: " + failure.reason(), check + again);
             case TARGET_FULL ->
                 warning(
                         name,

@@ -140,7 +140,8 @@ class BackupOrdersTest {
     @Test
     void aGuestWhoseTransfersTakeLongerThanItsReplicationIntervalIsBackedUpFromItsNewestReplica() {
         BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
-        Snapshot slow = world.cluster.orders.snapshot(world.cluster.db().lastWriter().epoch(), "a");
+        Snapshot slow =
+                world.cluster.orders.snapshot(world.cluster.db().lastWriter().epoch(), "a");
         world.cluster.beatsFor(Duration.ofSeconds(130));
         world.arrives(slow, "c");
         world.cluster.alertClockJumps(DAY);
@@ -151,7 +152,8 @@ class BackupOrdersTest {
 
     @Test
     void aReplicaThatIsOlderThanATenthOfTheBackupIntervalIsNotBackedUp() {
-        BackedUpCluster world = BackedUpCluster.settled(new BackupPolicy("vault", Duration.ofMinutes(20), BackupKeep.DEFAULT, null));
+        BackedUpCluster world =
+                BackedUpCluster.settled(new BackupPolicy("vault", Duration.ofMinutes(20), BackupKeep.DEFAULT, null));
         world.cluster.beatsFor(Duration.ofSeconds(130));
         world.cluster.alertClockJumps(Duration.ofMinutes(20));
         world.ticks();

@@ -99,7 +99,9 @@ class RandomBackupsTest {
             case 10 -> cluster.ask(new RequestProof(guest, random.nextBoolean() ? null : "0000"));
             case 11, 12 -> {
                 cluster.ask(new RequestBackup(guest));
-                if (cluster.last(CommandAnswered.class).accepted() && cluster.guest(guest).isWanted() && random.nextInt(4) > 0) {
+                if (cluster.last(CommandAnswered.class).accepted()
+                        && cluster.guest(guest).isWanted()
+                        && random.nextInt(4) > 0) {
                     world.snapshotTaken();
                 }
             }

@@ -101,7 +101,8 @@ class StoppedBackupTest {
     @Test
     void theRequestEndsWhenTheSnapshotCannotBeSent() {
         cluster.orders.takeLast(last);
-        cluster.report(new ReplicaReport.ReplicationFailed("db", "a", last.incarnation(), last.target(), "disk full", 3));
+        cluster.report(
+                new ReplicaReport.ReplicationFailed("db", "a", last.incarnation(), last.target(), "disk full", 3));
 
         assertThat(cluster.last(BackupRequestGivenUp.class).reason()).contains("disk full");
     }

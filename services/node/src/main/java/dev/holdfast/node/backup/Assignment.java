@@ -26,8 +26,10 @@ record Assignment(GuestSpec spec, BackupOrder order, Instant seenAt) {
     /** When the volume had the state of that replica. Clocks of two incarnations cannot be compared: then the older time counts. */
     Instant dataAt(Snapshot replica, Instant now) {
         Snapshot ordered = order.replica();
-        boolean sameClock = replica.owner().equals(ordered.owner()) && replica.ownerIncarnation().equals(ordered.ownerIncarnation());
-        Instant at = seenAt.minus(order.replicaAge()).plus(sameClock ? replica.takenAt().minus(ordered.takenAt()) : Duration.ZERO);
+        boolean sameClock = replica.owner().equals(ordered.owner())
+                && replica.ownerIncarnation().equals(ordered.ownerIncarnation());
+        Instant at = seenAt.minus(order.replicaAge())
+                .plus(sameClock ? replica.takenAt().minus(ordered.takenAt()) : Duration.ZERO);
         return at.isAfter(now) ? now : at;
     }
 
@@ -51,9 +53,23 @@ record Assignment(GuestSpec spec, BackupOrder order, Instant seenAt) {
         return switch (order.kind()) {
             case MAKE ->
                 new BackupReport.BackupFailed(
-                        guest(), order.node(), order.incarnation(), order.number(), new BackupFailure(kind, order.node(), reason, now));
+                        guest(),
+                        order.node(),
+                        order.incarnation(),
+                        order.number(),
+                        new BackupFailure(kind, order.node(), reason, now));
             case PROVE ->
-                proved(new Proof(Proof.Verdict.NOT_PROVEN, null, order.target(), order.node(), null, now, 0, null, null, reason));
+                proved(new Proof(
+                        Proof.Verdict.NOT_PROVEN,
+                        null,
+                        order.target(),
+                        order.node(),
+                        null,
+                        now,
+                        0,
+                        null,
+                        null,
+                        reason));
         };
     }
 }

@@ -43,7 +43,8 @@ final class Attempt {
 
     Attempt(Assignment assignment) {
         this.assignment = assignment;
-        this.progress = new BackupProgress("waiting for another " + (kind() == BackupOrder.Kind.MAKE ? "backup" : "proof"), 0, 0);
+        this.progress = new BackupProgress(
+                "waiting for another " + (kind() == BackupOrder.Kind.MAKE ? "backup" : "proof"), 0, 0);
     }
 
     BackupOrder order() {
@@ -68,11 +69,19 @@ final class Attempt {
     }
 
     void begin(Work work, Duration now) {
-        LOG.info("backup=begun guest={} order={} kind={} target={}", assignment.guest(), order().number(), kind(), order().target());
+        LOG.info(
+                "backup=begun guest={} order={} kind={} target={}",
+                assignment.guest(),
+                order().number(),
+                kind(),
+                order().target());
         progress = new BackupProgress("starting", 0, 0);
         moved = progress;
         movedAt = now;
-        thread = Thread.ofPlatform().daemon().name("backup-" + assignment.guest()).start(() -> run(work));
+        thread = Thread.ofPlatform()
+                .daemon()
+                .name("backup-" + assignment.guest())
+                .start(() -> run(work));
     }
 
     private void run(Work work) {
@@ -119,8 +128,8 @@ final class Attempt {
         } else if (now.minus(movedAt).compareTo(HUNG_AFTER) >= 0) {
             fail(
                     BackupFailure.Kind.OTHER,
-                    "No progress for " + HUNG_AFTER.toMinutes() + " minutes at the step '" + present.step() + "'. Check the disks of node "
-                            + order().node() + ".");
+                    "No progress for " + HUNG_AFTER.toMinutes() + " minutes at the step '" + present.step()
+                            + "'. Check the disks of node " + order().node() + ".");
             cancel(now, "it hangs");
         }
     }

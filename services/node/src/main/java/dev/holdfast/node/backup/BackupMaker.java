@@ -24,11 +24,18 @@ import java.util.function.Consumer;
  */
 record BackupMaker(NodeConfig config, NodeFolder folder, Map<String, String> nodeAddresses) {
 
-    BackupReport make(Assignment assignment, ReadableSnapshot replica, Consumer<BackupProgress> progress) throws InterruptedException {
+    BackupReport make(Assignment assignment, ReadableSnapshot replica, Consumer<BackupProgress> progress)
+            throws InterruptedException {
         BackupOrder order = assignment.order();
         Archive.Job job = new Archive.Job(
-                assignment.spec(), config.cluster().name(), config.cluster().clusterId(), nodeAddresses, config.node(),
-                assignment.dataAt(replica.snapshot().snapshot(), Instant.now()), order.backup(), order.thorough());
+                assignment.spec(),
+                config.cluster().name(),
+                config.cluster().clusterId(),
+                nodeAddresses,
+                config.node(),
+                assignment.dataAt(replica.snapshot().snapshot(), Instant.now()),
+                order.backup(),
+                order.thorough());
         try {
             Target target = TargetFile.ofNode(folder, order.target());
             progress.accept(new BackupProgress("asking the target", 0, 0));

@@ -49,7 +49,8 @@ public final class BackupOrders {
     private final String node;
     private final Supplier<Collection<GuestState>> guests;
     private final Work work;
-    private final Thread thread = Thread.ofPlatform().daemon().name("backup-orders").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("backup-orders").unstarted(this::run);
     /** By the order's number: the oldest begins first. */
     private final Map<Long, Attempt> standing = new TreeMap<>();
 
@@ -69,10 +70,22 @@ public final class BackupOrders {
      * @param agent empty if heartbeat runs in another process
      */
     public static BackupOrders start(
-            NodeConfig config, NodeFolder folder, AgentFacts facts, VolumeDriver volumes, DecisionWatch log, Optional<Agent> agent) {
+            NodeConfig config,
+            NodeFolder folder,
+            AgentFacts facts,
+            VolumeDriver volumes,
+            DecisionWatch log,
+            Optional<Agent> agent) {
         Function<Duration, LeaseMargin> margins =
                 lease -> agent.isPresent() ? agent.get()::leaseMargin : new ScrapedMargin(config.address(), lease);
-        NodeWork work = new NodeWork(config, folder, facts, volumes, log, margins, () -> agent.filter(Agent::isStopping).isPresent());
+        NodeWork work = new NodeWork(
+                config,
+                folder,
+                facts,
+                volumes,
+                log,
+                margins,
+                () -> agent.filter(Agent::isStopping).isPresent());
         Thread.ofPlatform().daemon().name("backup-sweep").start(work::sweep);
         BackupOrders orders = new BackupOrders(config.node(), () -> log.guests().values(), work);
         orders.thread.start();
@@ -127,14 +140,18 @@ public final class BackupOrders {
         Set<Long> ordered = new HashSet<>();
         for (GuestState guest : at == null ? List.<GuestState>of() : guests.get()) {
             BackupOrder order = guest.backupsOrNone().order();
-            if (order != null && order.node().equals(node) && order.incarnation().equals(at.incarnation())) {
+            if (order != null
+                    && order.node().equals(node)
+                    && order.incarnation().equals(at.incarnation())) {
                 ordered.add(order.number());
-                standing.computeIfAbsent(order.number(), _ -> new Attempt(new Assignment(guest.spec(), order, Instant.now())));
+                standing.computeIfAbsent(
+                        order.number(), _ -> new Attempt(new Assignment(guest.spec(), order, Instant.now())));
             }
         }
         standing.forEach((number, attempt) -> {
             if (!ordered.contains(number)) {
-                boolean lasts = at != null && at.incarnation().equals(attempt.order().incarnation());
+                boolean lasts =
+                        at != null && at.incarnation().equals(attempt.order().incarnation());
                 attempt.cancel(now, lasts ? "the order was withdrawn" : "the incarnation has ended");
             }
         });
@@ -145,8 +162,10 @@ public final class BackupOrders {
         if (running.stream().filter(other -> other.isStuck(now, ENDS_WITHIN)).count() >= MOST_STUCK) {
             attempt.fail(
                     BackupFailure.Kind.OTHER,
-                    MOST_STUCK + " earlier backups or proofs hang on node " + node + " and cannot be ended. Check its disks.");
-        } else if (running.stream().noneMatch(other -> other.kind() == attempt.kind() && !other.isStuck(now, ENDS_WITHIN))) {
+                    MOST_STUCK + " earlier backups or proofs hang on node " + node
+                            + " and cannot be ended. Check its disks.");
+        } else if (running.stream()
+                .noneMatch(other -> other.kind() == attempt.kind() && !other.isStuck(now, ENDS_WITHIN))) {
             attempt.begin(work, now);
             running.add(attempt);
         }

@@ -10,7 +10,10 @@ final class Bug {
 
     /** Without its message, which may hold a secret. */
     static String describe(Throwable unexpected) {
-        String where = Arrays.stream(unexpected.getStackTrace()).limit(3).map(String::valueOf).collect(Collectors.joining(", "));
+        String where = Arrays.stream(unexpected.getStackTrace())
+                .limit(3)
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
         return "Unexpected " + unexpected.getClass().getName() + " at " + where + ". Please report this bug.";
     }
 }

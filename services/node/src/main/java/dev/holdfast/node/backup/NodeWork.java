@@ -53,8 +53,13 @@ final class NodeWork implements Work {
 
     /** A margin is made for each proof, from the length of the lease. */
     NodeWork(
-            NodeConfig config, NodeFolder folder, AgentFacts facts, VolumeDriver volumes, DecisionWatch log,
-            Function<Duration, LeaseMargin> margins, BooleanSupplier stopping) {
+            NodeConfig config,
+            NodeFolder folder,
+            AgentFacts facts,
+            VolumeDriver volumes,
+            DecisionWatch log,
+            Function<Duration, LeaseMargin> margins,
+            BooleanSupplier stopping) {
         this.config = config;
         this.folder = folder;
         this.facts = facts;
@@ -65,7 +70,8 @@ final class NodeWork implements Work {
     }
 
     @Override
-    public BackupReport carryOut(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
+    public BackupReport carryOut(Assignment assignment, Consumer<BackupProgress> progress)
+            throws IOException, InterruptedException {
         return switch (assignment.order().kind()) {
             case MAKE -> make(assignment, progress);
             case PROVE -> prove(assignment, progress);
@@ -90,8 +96,10 @@ final class NodeWork implements Work {
             // A supervisor of an older release starts the node with the jars that it knew.
             return assignment.failed(
                     BackupFailure.Kind.NOT_SET_UP,
-                    "Node " + config.node() + " cannot load the code for backups (" + missing.getClass().getSimpleName()
-                            + "), probably after an update. Restart the node: systemctl restart holdfast@" + config.node());
+                    "Node " + config.node() + " cannot load the code for backups ("
+                            + missing.getClass().getSimpleName()
+                            + "), probably after an update. Restart the node: systemctl restart holdfast@"
+                            + config.node());
         } finally {
             release(assignment, replica);
         }
@@ -119,8 +127,8 @@ final class NodeWork implements Work {
     private BackupReport unreadable(Assignment assignment, IOException cause) {
         return assignment.failed(
                 BackupFailure.Kind.SOURCE,
-                "Node " + config.node() + " cannot read its replica: " + Failure.describe(cause) + ". See: holdfast replicas "
-                        + assignment.guest());
+                "Node " + config.node() + " cannot read its replica: " + Failure.describe(cause)
+                        + ". See: holdfast replicas " + assignment.guest());
     }
 
     /** The backup is whole also if this fails. */
@@ -129,7 +137,10 @@ final class NodeWork implements Work {
         try {
             replica.close();
         } catch (IOException failed) {
-            LOG.warn("Cannot release the replica of {} after its backup: {}", assignment.guest(), Failure.describe(failed));
+            LOG.warn(
+                    "Cannot release the replica of {} after its backup: {}",
+                    assignment.guest(),
+                    Failure.describe(failed));
         }
     }
 
@@ -147,7 +158,8 @@ final class NodeWork implements Work {
         return addresses;
     }
 
-    private BackupReport prove(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException {
+    private BackupReport prove(Assignment assignment, Consumer<BackupProgress> progress)
+            throws IOException, InterruptedException {
         proofs.lockInterruptibly();
         try (LeaseMargin margin = margins.apply(lease())) {
             YieldRule rule = new YieldRule(config.node(), log.guests().values());
@@ -173,7 +185,11 @@ final class NodeWork implements Work {
     }
 
     private Duration lease() {
-        return log.cluster().map(ClusterView::settings).map(ClusterSettings::timing).orElse(Timing.DEFAULT).lease();
+        return log.cluster()
+                .map(ClusterView::settings)
+                .map(ClusterSettings::timing)
+                .orElse(Timing.DEFAULT)
+                .lease();
     }
 
     private boolean isStopping() {
@@ -183,7 +199,8 @@ final class NodeWork implements Work {
 
     private WorkerJob job(WorkerJob.Spec spec, BackupOrder order) {
         long reserved = SpareMemory.reserved(config.node(), log.guests().values());
-        WorkerJob.Prove prove = new WorkerJob.Prove(reserved, facts.holdfastLib().toAbsolutePath().toString(), facts.allowedPrograms());
+        WorkerJob.Prove prove = new WorkerJob.Prove(
+                reserved, facts.holdfastLib().toAbsolutePath().toString(), facts.allowedPrograms());
         return new WorkerJob(folder.root().toString(), config.node(), spec, order, prove);
     }
 
@@ -192,7 +209,8 @@ final class NodeWork implements Work {
         proofs.lock();
         try {
             if (hasEntries(WorkerJob.proofs(folder))) {
-                BackupFailure failure = WorkerProcess.run(job(null, null), _ -> {}, Optional::empty).failure();
+                BackupFailure failure = WorkerProcess.run(job(null, null), _ -> {}, Optional::empty)
+                        .failure();
                 if (failure != null) {
                     LOG.warn("Cannot remove what is left of a proof: {}", failure.reason());
                 }

@@ -64,7 +64,9 @@ final class ScrapedMargin implements LeaseMargin {
     /** The margin in a node's metrics. */
     static Optional<Duration> in(String metrics) {
         Matcher line = METRIC.matcher(metrics);
-        return line.find() ? Optional.of(Duration.ofMillis(Math.round(Double.parseDouble(line.group(1)) * 1000))) : Optional.empty();
+        return line.find()
+                ? Optional.of(Duration.ofMillis(Math.round(Double.parseDouble(line.group(1)) * 1000)))
+                : Optional.empty();
     }
 
     @Override

@@ -36,19 +36,25 @@ final class SpareMemory {
                 byNode.merge(running.runner().node(), needs(guest.spec()), Long::sum);
             }
         }
-        return unplaced + byNode.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        return unplaced
+                + byNode.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
     private static long needs(GuestSpec spec) {
         if (spec.machine() != null) {
             return spec.machine().memoryBytes();
         }
-        return spec.limits() == null || spec.limits().memoryBytes() == null ? ALLOWANCE_BYTES : spec.limits().memoryBytes();
+        return spec.limits() == null || spec.limits().memoryBytes() == null
+                ? ALLOWANCE_BYTES
+                : spec.limits().memoryBytes();
     }
 
     /** Bytes that this machine, or this container, can give now. 0 if the kernel does not say. */
     static long available() {
-        return available(text(Path.of("/proc/meminfo")), text(CGROUP.resolve("memory.max")), text(CGROUP.resolve("memory.stat")));
+        return available(
+                text(Path.of("/proc/meminfo")),
+                text(CGROUP.resolve("memory.max")),
+                text(CGROUP.resolve("memory.stat")));
     }
 
     /** The same from the texts of those files. Only a container has a limit at the root of its cgroups. */

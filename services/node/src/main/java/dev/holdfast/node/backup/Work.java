@@ -14,5 +14,6 @@ interface Work {
      *
      * @param progress does not block
      */
-    BackupReport carryOut(Assignment assignment, Consumer<BackupProgress> progress) throws IOException, InterruptedException;
+    BackupReport carryOut(Assignment assignment, Consumer<BackupProgress> progress)
+            throws IOException, InterruptedException;
 }

@@ -33,7 +33,8 @@ record WorkerJob(String folder, String node, Spec spec, BackupOrder order, Prove
             if (GuestSpecFile.parse(guest, yaml, command) instanceof GuestSpecReading.Accepted(GuestSpec spec)) {
                 return spec;
             }
-            throw new IOException("This release does not accept the guest's specification. Check it: holdfast guest show " + guest);
+            throw new IOException(
+                    "This release does not accept the guest's specification. Check it: holdfast guest show " + guest);
         }
     }
 

@@ -68,7 +68,8 @@ public final class WorkerMain {
         } catch (IOException failed) {
             return failed(Failure.describe(failed));
         } catch (OutOfMemoryError full) {
-            return failed("The volume has too many files: their names need more than " + WorkerProcess.HEAP_MIB + " MiB of memory.");
+            return failed("The volume has too many files: their names need more than " + WorkerProcess.HEAP_MIB
+                    + " MiB of memory.");
         } catch (RuntimeException | LinkageError | StackOverflowError unexpected) {
             return failed(Bug.describe(unexpected));
         }
@@ -79,16 +80,18 @@ public final class WorkerMain {
     }
 
     private WorkerLine work() throws BackupException, IOException, InterruptedException {
-        try (ProofHost host = new ProofHost(job.node(), folder, job.prove(), () -> Optional.ofNullable(reasonToYield))) {
+        try (ProofHost host =
+                new ProofHost(job.node(), folder, job.prove(), () -> Optional.ofNullable(reasonToYield))) {
             Prover prover = new Prover(WorkerJob.proofs(folder), host);
             prover.sweep();
             BackupOrder order = job.order();
             if (order == null) {
                 return WorkerLine.SWEPT;
             }
-            Archive archive = new Archive(TargetFile.ofNode(folder, order.target()), job.spec().guest(), WorkerJob.resticWork(folder));
-            return WorkerLine.proved(
-                    prover.prove(archive, job.spec().parsed(), order.target(), order.backup(), order.thorough(), this::at));
+            Archive archive = new Archive(
+                    TargetFile.ofNode(folder, order.target()), job.spec().guest(), WorkerJob.resticWork(folder));
+            return WorkerLine.proved(prover.prove(
+                    archive, job.spec().parsed(), order.target(), order.backup(), order.thorough(), this::at));
         }
     }
 
@@ -127,7 +130,8 @@ public final class WorkerMain {
             // As good as its end.
         }
         main.interrupt();
-        CompletableFuture.delayedExecutor(WorkerProcess.ENDS_WITHIN.toMillis(), TimeUnit.MILLISECONDS).execute(WorkerMain::halt);
+        CompletableFuture.delayedExecutor(WorkerProcess.ENDS_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(WorkerMain::halt);
     }
 
     private static void halt() {

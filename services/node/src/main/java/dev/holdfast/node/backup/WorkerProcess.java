@@ -32,7 +32,8 @@ final class WorkerProcess {
 
     private final Process process;
     /** A write to a worker that does not read must not hold up the watching. */
-    private final ExecutorService input = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("backup-input").factory());
+    private final ExecutorService input = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("backup-input").factory());
 
     private volatile WorkerLine last;
 
@@ -50,10 +51,16 @@ final class WorkerProcess {
         return run(command(), job, progress, reasonToYield);
     }
 
-    static WorkerLine run(List<String> command, WorkerJob job, Consumer<BackupProgress> progress, Supplier<Optional<String>> reasonToYield)
+    static WorkerLine run(
+            List<String> command,
+            WorkerJob job,
+            Consumer<BackupProgress> progress,
+            Supplier<Optional<String>> reasonToYield)
             throws IOException, InterruptedException {
         String line = WorkerJson.line(job);
-        WorkerProcess worker = new WorkerProcess(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start());
+        WorkerProcess worker = new WorkerProcess(new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start());
         try {
             Thread output = Thread.ofPlatform().daemon().name("backup-output").start(() -> worker.read(progress));
             worker.write(line);
@@ -116,7 +123,9 @@ final class WorkerProcess {
             return null;
         });
         input.shutdown();
-        process.onExit().completeOnTimeout(process, ENDS_WITHIN.plusSeconds(5).toMillis(), TimeUnit.MILLISECONDS).join();
+        process.onExit()
+                .completeOnTimeout(process, ENDS_WITHIN.plusSeconds(5).toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         if (process.isAlive()) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.toHandle().destroyForcibly();

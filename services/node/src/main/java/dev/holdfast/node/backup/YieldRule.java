@@ -33,7 +33,10 @@ final class YieldRule {
         if (margin.compareTo(lease.dividedBy(2)) < 0) {
             return Optional.of("the heartbeats of node " + node + " are acknowledged late");
         }
-        return guests.stream().filter(this::comesHere).findFirst().map(guest -> "node " + node + " is to start guest " + guest.name());
+        return guests.stream()
+                .filter(this::comesHere)
+                .findFirst()
+                .map(guest -> "node " + node + " is to start guest " + guest.name());
     }
 
     private boolean comesHere(GuestState guest) {
@@ -43,7 +46,8 @@ final class YieldRule {
             case GuestPhase.Promoted promoted -> promoted.node().equals(node);
             case GuestPhase.Starting starting -> starting.runner().node().equals(node);
             // A start may begin and end between two looks.
-            case GuestPhase.Running running -> running.runner().node().equals(node) && !before.contains(running.runner());
+            case GuestPhase.Running running ->
+                running.runner().node().equals(node) && !before.contains(running.runner());
             case GuestPhase.Idle _, GuestPhase.Stopping _, GuestPhase.Errored _ -> false;
         };
     }

@@ -17,7 +17,8 @@ class AssignmentTest {
     private static final Instant SEEN = Instant.parse("2026-01-01T12:00:00Z");
     private static final Instant NOW = SEEN.plusSeconds(300);
 
-    private final Assignment backup = new Assignment(TestGuests.spec("db", ""), TestGuests.order(1, BackupOrder.Kind.MAKE, null), SEEN);
+    private final Assignment backup =
+            new Assignment(TestGuests.spec("db", ""), TestGuests.order(1, BackupOrder.Kind.MAKE, null), SEEN);
 
     @Test
     void dataDoesNotGetYoungerWhileTheOrderWaits() {
@@ -28,9 +29,12 @@ class AssignmentTest {
     void aNewerReplicaIsYoungerOnlyByAClockThatCanBeCompared() {
         Duration later = Duration.ofSeconds(160);
 
-        assertThat(backup.dataAt(new Snapshot("s6", 3, 6, later, "a", TestGuests.FIRST), NOW)).isEqualTo(SEEN.plusSeconds(20));
-        assertThat(backup.dataAt(new Snapshot("s6", 4, 1, later, "c", TestGuests.FIRST), NOW)).isEqualTo(SEEN.minusSeconds(40));
-        assertThat(backup.dataAt(new Snapshot("s6", 3, 6, Duration.ofDays(1), "a", TestGuests.FIRST), NOW)).isEqualTo(NOW);
+        assertThat(backup.dataAt(new Snapshot("s6", 3, 6, later, "a", TestGuests.FIRST), NOW))
+                .isEqualTo(SEEN.plusSeconds(20));
+        assertThat(backup.dataAt(new Snapshot("s6", 4, 1, later, "c", TestGuests.FIRST), NOW))
+                .isEqualTo(SEEN.minusSeconds(40));
+        assertThat(backup.dataAt(new Snapshot("s6", 3, 6, Duration.ofDays(1), "a", TestGuests.FIRST), NOW))
+                .isEqualTo(NOW);
     }
 
     @Test
@@ -39,6 +43,7 @@ class AssignmentTest {
 
         assertThat(proof.failed(BackupFailure.Kind.OTHER, "killed"))
                 .isInstanceOfSatisfying(
-                        BackupReport.ProofFailed.class, report -> assertThat(report.proof().verdict()).isEqualTo(Proof.Verdict.NOT_PROVEN));
+                        BackupReport.ProofFailed.class,
+                        report -> assertThat(report.proof().verdict()).isEqualTo(Proof.Verdict.NOT_PROVEN));
     }
 }

@@ -27,7 +27,8 @@ class BackupOrdersTest {
     private static final BackupOrder.Kind MAKE = BackupOrder.Kind.MAKE;
 
     /** Work that has begun, and goes on until it is told how to end. */
-    private record Begun(Assignment assignment, Consumer<BackupProgress> progress, Thread thread, BlockingQueue<Runnable> ending) {
+    private record Begun(
+            Assignment assignment, Consumer<BackupProgress> progress, Thread thread, BlockingQueue<Runnable> ending) {
 
         void end(Runnable last) throws InterruptedException {
             ending.add(last);
@@ -82,8 +83,11 @@ class BackupOrdersTest {
     @Test
     void ordersToAnotherNodeOrIncarnationAreLeftAlone() {
         guests = List.of(
-                TestGuests.ordered("db", new BackupOrder(1, MAKE, "c", TestGuests.FIRST, "vault", null, null, null, false, null)),
-                TestGuests.ordered("web", new BackupOrder(2, MAKE, "b", new Incarnation(1, 2), "vault", null, null, null, false, null)));
+                TestGuests.ordered(
+                        "db", new BackupOrder(1, MAKE, "c", TestGuests.FIRST, "vault", null, null, null, false, null)),
+                TestGuests.ordered(
+                        "web",
+                        new BackupOrder(2, MAKE, "b", new Incarnation(1, 2), "vault", null, null, null, false, null)));
 
         assertThat(look(0)).isEmpty();
     }
@@ -128,7 +132,8 @@ class BackupOrdersTest {
         assertThat(look(40)).isEmpty();
         old.thread().join();
 
-        guests = List.of(TestGuests.ordered("db", new BackupOrder(8, MAKE, "b", second, "vault", null, null, null, false, null)));
+        guests = List.of(TestGuests.ordered(
+                "db", new BackupOrder(8, MAKE, "b", second, "vault", null, null, null, false, null)));
         assertThat(look(41)).containsExactly("8 starting");
         assertThat(reports.getFirst().incarnation()).isEqualTo(second);
     }
@@ -136,7 +141,8 @@ class BackupOrdersTest {
     @Test
     void aSecondBackupWaitsForTheFirstAndSaysSo() throws InterruptedException {
         guests = List.of(
-                TestGuests.ordered("db", TestGuests.order(2, MAKE, null)), TestGuests.ordered("web", TestGuests.order(1, MAKE, null)));
+                TestGuests.ordered("db", TestGuests.order(2, MAKE, null)),
+                TestGuests.ordered("web", TestGuests.order(1, MAKE, null)));
 
         assertThat(look(0)).containsExactly("1 starting", "2 waiting for another backup");
         begun.take().end(() -> {});
@@ -183,7 +189,10 @@ class BackupOrdersTest {
 
         work.progress().accept(new BackupProgress("reading", 1, 2));
 
-        assertThat(look(2 * limit)).singleElement().asString().contains("No progress for 20 minutes at the step 'reading'");
+        assertThat(look(2 * limit))
+                .singleElement()
+                .asString()
+                .contains("No progress for 20 minutes at the step 'reading'");
         work.thread().join();
         assertThat(look(3 * limit)).singleElement().asString().contains("No progress");
     }

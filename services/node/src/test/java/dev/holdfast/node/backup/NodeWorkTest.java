@@ -84,7 +84,13 @@ class NodeWorkTest {
         owner.create("db");
         replicas = DirectoryDriver.open(folder.volumes());
         ClusterConfig cluster = new ClusterConfig(
-                "clinic", "A".repeat(22), new Net("127.77"), List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty());
+                "clinic",
+                "A".repeat(22),
+                new Net("127.77"),
+                List.of("a", "b", "c"),
+                "fast",
+                Optional.empty(),
+                Optional.empty());
         AgentFacts facts = new AgentFacts(null, "b", null, null, null, null, null, null, Path.of("/usr/share"), null);
         config = new NodeConfig(cluster, "b");
         work = new NodeWork(config, folder, facts, replicas, log, _ -> () -> Timing.DEFAULT.lease(), () -> false);
@@ -113,23 +119,27 @@ class NodeWorkTest {
                 }
                 try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
                     byte[] code = file.readAllBytes();
-                    return Objects.requireNonNullElseGet(findLoadedClass(name), () -> defineClass(name, code, 0, code.length));
+                    return Objects.requireNonNullElseGet(
+                            findLoadedClass(name), () -> defineClass(name, code, 0, code.length));
                 } catch (IOException unreadable) {
                     throw new ClassNotFoundException(name, unreadable);
                 }
             }
         };
         Constructor<?> newWork = older.loadClass(NodeWork.class.getName()).getDeclaredConstructors()[0];
-        Constructor<?> newAssignment = older.loadClass(Assignment.class.getName()).getDeclaredConstructors()[0];
+        Constructor<?> newAssignment =
+                older.loadClass(Assignment.class.getName()).getDeclaredConstructors()[0];
         AccessibleObject.setAccessible(new AccessibleObject[] {newWork, newAssignment}, true);
         Object olderWork = newWork.newInstance(config, folder, null, replicas, log, null, null);
-        Object assignment = newAssignment.newInstance(SPEC, order(BackupOrder.Kind.MAKE, replicate(1, "first"), null), Instant.now());
+        Object assignment = newAssignment.newInstance(
+                SPEC, order(BackupOrder.Kind.MAKE, replicate(1, "first"), null), Instant.now());
         Method carryOut = olderWork.getClass().getMethod("carryOut", assignment.getClass(), Consumer.class);
         carryOut.setAccessible(true);
 
         Object report = carryOut.invoke(olderWork, assignment, (Consumer<?>) _ -> {});
 
-        assertThat(((BackupReport.BackupFailed) report).failure().reason()).contains("NoClassDefFoundError", "Restart the node");
+        assertThat(((BackupReport.BackupFailed) report).failure().reason())
+                .contains("NoClassDefFoundError", "Restart the node");
     }
 
     @Test
@@ -145,13 +155,15 @@ class NodeWorkTest {
         assertThat(made.backup().replica()).isEqualTo(newest);
         assertThat(made.target().refusesDeletion()).isTrue();
 
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bwrap is missing: apt-get install bubblewrap");
+        Assumptions.assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/bwrap")), "bwrap is missing: apt-get install bubblewrap");
         Process guard = startGuard();
         try (GuardClient heartbeat = GuardClient.connect(folder.run(), "heartbeat", new GuardListener() {})) {
             TimeLeft lease = new TimeLeft(SystemClock.INSTANCE.read(), Duration.ofMinutes(5));
             heartbeat.arm(TestGuests.FIRST, lease, Duration.ofSeconds(60)).orThrow();
 
-            assertThat(carryOut(BackupOrder.Kind.PROVE, null, made.backup().id())).isInstanceOf(BackupReport.BackupProven.class);
+            assertThat(carryOut(BackupOrder.Kind.PROVE, null, made.backup().id()))
+                    .isInstanceOf(BackupReport.BackupProven.class);
 
             assertThat(WorkerJob.proofs(folder)).isEmptyDirectory();
         } finally {
@@ -162,9 +174,16 @@ class NodeWorkTest {
 
     private Process startGuard() throws IOException, InterruptedException {
         Files.createDirectories(folder.run());
-        List<String> arguments = List.of("--name", "b", "--machine", UUID.randomUUID().toString(), "--run", folder.run().toString());
+        List<String> arguments = List.of(
+                "--name",
+                "b",
+                "--machine",
+                UUID.randomUUID().toString(),
+                "--run",
+                folder.run().toString());
         Path java = Path.of(System.getProperty("java.home"));
-        Process guard = new ProcessBuilder(SmallJvm.command(java, System.getProperty("java.class.path"), GuardMain.class, arguments))
+        Process guard = new ProcessBuilder(
+                        SmallJvm.command(java, System.getProperty("java.class.path"), GuardMain.class, arguments))
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve("guard.log").toFile())
                 .start();
@@ -183,8 +202,16 @@ class NodeWorkTest {
     private Snapshot replicate(long sequence, String note) throws IOException {
         Files.writeString(owner.livePath("db").resolve("note"), note);
         SnapshotRequest request = new SnapshotRequest(
-                "db", 1, sequence, "a", TestGuests.FIRST, () -> Duration.ofSeconds(sequence), Pause.NOT_RUNNING, Duration.ofSeconds(30));
-        Snapshot taken = ((SnapshotOutcome.Taken) owner.snapshot(request)).snapshot().snapshot();
+                "db",
+                1,
+                sequence,
+                "a",
+                TestGuests.FIRST,
+                () -> Duration.ofSeconds(sequence),
+                Pause.NOT_RUNNING,
+                Duration.ofSeconds(30));
+        Snapshot taken =
+                ((SnapshotOutcome.Taken) owner.snapshot(request)).snapshot().snapshot();
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         try (Increment increment = owner.increment("db", Optional.empty(), taken.id())) {
             increment.writeTo(stream);
@@ -193,11 +220,13 @@ class NodeWorkTest {
         return taken;
     }
 
-    private BackupReport carryOut(BackupOrder.Kind kind, Snapshot replica, String backup) throws IOException, InterruptedException {
+    private BackupReport carryOut(BackupOrder.Kind kind, Snapshot replica, String backup)
+            throws IOException, InterruptedException {
         return work.carryOut(new Assignment(SPEC, order(kind, replica, backup), Instant.now()), _ -> {});
     }
 
     private static BackupOrder order(BackupOrder.Kind kind, Snapshot replica, String backup) {
-        return new BackupOrder(7, kind, "b", TestGuests.FIRST, "vault", backup, replica, Duration.ofSeconds(9), false, null);
+        return new BackupOrder(
+                7, kind, "b", TestGuests.FIRST, "vault", backup, replica, Duration.ofSeconds(9), false, null);
     }
 }

@@ -41,7 +41,8 @@ class SpareMemoryTest {
     @Test
     void aContainerHasNoMoreThanItsLimitLeaves() {
         assertThat(SpareMemory.available(MEMINFO, "max\n", "")).isEqualTo(4 * GIB);
-        assertThat(SpareMemory.available(MEMINFO, 3 * GIB + "\n", "anon " + GIB + "\nfile 99\nanon_thp 5\n")).isEqualTo(2 * GIB);
+        assertThat(SpareMemory.available(MEMINFO, 3 * GIB + "\n", "anon " + GIB + "\nfile 99\nanon_thp 5\n"))
+                .isEqualTo(2 * GIB);
         assertThat(SpareMemory.available("", "", "")).isZero();
     }
 }

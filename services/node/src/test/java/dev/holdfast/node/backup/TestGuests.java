@@ -37,8 +37,27 @@ public final class TestGuests {
     public static GuestState guest(GuestSpec spec, GuestPhase phase, Backups backups) {
         List<Runner> runners = phase instanceof GuestPhase.Running running ? List.of(running.runner()) : List.of();
         return new GuestState(
-                spec.name(), spec, spec.requestedState(), false, phase, runners, List.of(), null, Map.of(), Set.of(), null, Map.of(), null,
-                null, 0, Attempts.NONE, null, null, false, Replication.NONE, backups);
+                spec.name(),
+                spec,
+                spec.requestedState(),
+                false,
+                phase,
+                runners,
+                List.of(),
+                null,
+                Map.of(),
+                Set.of(),
+                null,
+                Map.of(),
+                null,
+                null,
+                0,
+                Attempts.NONE,
+                null,
+                null,
+                false,
+                Replication.NONE,
+                backups);
     }
 
     static GuestState runningOn(String node, long epoch, GuestSpec spec) {
@@ -46,11 +65,15 @@ public final class TestGuests {
     }
 
     static GuestState ordered(String name, BackupOrder order) {
-        return guest(spec(name, ""), new GuestPhase.Idle(), new Backups(order, null, null, null, false, List.of(), null, null, null, null));
+        return guest(
+                spec(name, ""),
+                new GuestPhase.Idle(),
+                new Backups(order, null, null, null, false, List.of(), null, null, null, null));
     }
 
     /** To node b in its first incarnation. */
     static BackupOrder order(long number, BackupOrder.Kind kind, String command) {
-        return new BackupOrder(number, kind, "b", FIRST, "vault", null, REPLICA, Duration.ofSeconds(40), false, command);
+        return new BackupOrder(
+                number, kind, "b", FIRST, "vault", null, REPLICA, Duration.ofSeconds(40), false, command);
     }
 }

@@ -22,14 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 class WorkerProcessTest {
 
     private static final Instant AT = Instant.parse("2026-01-01T12:00:00.123Z");
-    private static final GuestSpec SPEC = TestGuests.spec("db", "environment: {NOTE: \"two\\nlines ü\"}\nbackup: {to: vault}");
+    private static final GuestSpec SPEC =
+            TestGuests.spec("db", "environment: {NOTE: \"two\\nlines ü\"}\nbackup: {to: vault}");
 
     @TempDir
     Path folder;
 
     @Test
     void jobsAndResultsArriveAsTheyWereSent() throws IOException {
-        WorkerLine proved = WorkerLine.proved(new Proof(Proof.Verdict.PROVEN, "ab", "vault", "b", AT, AT, 2, Duration.ZERO, null, "200"));
+        WorkerLine proved = WorkerLine.proved(
+                new Proof(Proof.Verdict.PROVEN, "ab", "vault", "b", AT, AT, 2, Duration.ZERO, null, "200"));
 
         String line = WorkerJson.line(job());
 
@@ -41,7 +43,8 @@ class WorkerProcessTest {
 
     @Test
     void theWorkerSaysThatItsNodeHasNoFileForTheTarget() throws IOException, InterruptedException {
-        BackupFailure failure = WorkerProcess.run(job(), _ -> {}, Optional::empty).failure();
+        BackupFailure failure =
+                WorkerProcess.run(job(), _ -> {}, Optional::empty).failure();
 
         assertThat(failure.kind()).as(failure.reason()).isEqualTo(BackupFailure.Kind.NOT_SET_UP);
         assertThat(failure.reason()).contains("vault");

@@ -27,7 +27,8 @@ class YieldRuleTest {
 
     @Test
     void itGivesWayWithLessThanHalfOfTheLeaseAndWhenTheNodeStops() {
-        assertThat(rule.reason(before, false, Duration.ofMillis(4_999), LEASE)).contains("the heartbeats of node b are acknowledged late");
+        assertThat(rule.reason(before, false, Duration.ofMillis(4_999), LEASE))
+                .contains("the heartbeats of node b are acknowledged late");
         assertThat(rule.reason(before, true, LEASE, LEASE)).contains("node b is stopping");
     }
 
@@ -43,9 +44,12 @@ class YieldRuleTest {
 
     @Test
     void theMarginOfAnotherProcessIsReadFromItsMetrics() {
-        assertThat(ScrapedMargin.in("# TYPE holdfast_lease_margin_seconds gauge\nholdfast_lease_margin_seconds{node=\"b\"} 9.25\nx 1\n"))
+        assertThat(
+                        ScrapedMargin.in(
+                                "# TYPE holdfast_lease_margin_seconds gauge\nholdfast_lease_margin_seconds{node=\"b\"} 9.25\nx 1\n"))
                 .contains(Duration.ofMillis(9_250));
-        assertThat(ScrapedMargin.in("holdfast_guard_margin_seconds{node=\"b\"} 4.0\n")).isEmpty();
+        assertThat(ScrapedMargin.in("holdfast_guard_margin_seconds{node=\"b\"} 4.0\n"))
+                .isEmpty();
     }
 
     private Optional<String> reasonIn(GuestPhase phase) {

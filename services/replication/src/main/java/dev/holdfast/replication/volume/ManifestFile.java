@@ -38,7 +38,12 @@ public final class ManifestFile {
     public record Counts(long names, long files, long bytes, long storedFiles, long storedBytes) {}
 
     /** What a name stands for. */
-    public enum Kind { FILE, FOLDER, LINK, OTHER }
+    public enum Kind {
+        FILE,
+        FOLDER,
+        LINK,
+        OTHER
+    }
 
     /**
      * One name in the volume.
@@ -124,7 +129,8 @@ public final class ManifestFile {
     public Counts counts() throws IOException {
         Counter counter = new Counter();
         forEach(counter, counter);
-        return new Counts(counter.names, counter.files, counter.bytes, counter.parts + 1, counter.partBytes + Files.size(file));
+        return new Counts(
+                counter.names, counter.files, counter.bytes, counter.parts + 1, counter.partBytes + Files.size(file));
     }
 
     /** Keeps no hashes: those of a disk image of 100 GB take 50 MB. */
@@ -199,13 +205,25 @@ public final class ManifestFile {
                 if (first == null) {
                     throw new InvalidManifest("path '" + readable(link.path()) + "': it is a link to no file");
                 }
-                yield new Item(readable(link.path()), Kind.FILE, first.bytes(), first.mode(), first.modified(), first.stored());
+                yield new Item(
+                        readable(link.path()),
+                        Kind.FILE,
+                        first.bytes(),
+                        first.mode(),
+                        first.modified(),
+                        first.stored());
             }
         };
     }
 
     private static Item item(Entry entry, Kind kind, long bytes, Attributes attributes) {
-        return new Item(readable(entry.path()), kind, bytes, attributes.mode(), Instant.ofEpochSecond(0, attributes.mtime()), entry.path());
+        return new Item(
+                readable(entry.path()),
+                kind,
+                bytes,
+                attributes.mode(),
+                Instant.ofEpochSecond(0, attributes.mtime()),
+                entry.path());
     }
 
     /** Name by name, so that a folder reads the same in the paths of all its files. */

@@ -92,7 +92,8 @@ public final class RestoredFolder implements AutoCloseable {
             long[] found = new long[2];
             inspect(fetched, new Holes(calls, done), found);
             if (found[0] != files || found[1] != bytes) {
-                throw new SnapshotDamaged("%d files with %d bytes came back, not %d with %d".formatted(found[0], found[1], files, bytes));
+                throw new SnapshotDamaged(
+                        "%d files with %d bytes came back, not %d with %d".formatted(found[0], found[1], files, bytes));
             }
             try (DirectoryStream<Path> names = Files.newDirectoryStream(fetched)) {
                 for (Path name : names) {
@@ -150,7 +151,8 @@ public final class RestoredFolder implements AutoCloseable {
                 extended.put(attribute, value);
             }
         }
-        return new Attributes(status.mode() & ManifestFormat.MODE, status.user(), status.group(), status.mtime(), extended);
+        return new Attributes(
+                status.mode() & ManifestFormat.MODE, status.user(), status.group(), status.mtime(), extended);
     }
 
     private static int mode(Path path) throws IOException {

@@ -57,7 +57,8 @@ public final class Unpacking {
                     make(entry, into, calls, restoration);
                 }
             });
-            // Folders last: their times change with what is made in them. One that forbids entering waits for its children.
+            // Folders last: their times change with what is made in them. One that forbids entering waits for its
+            // children.
             List<Directory> waiting = new ArrayList<>();
             manifest.forEach(entry -> {
                 if (entry instanceof Directory directory) {
@@ -92,7 +93,8 @@ public final class Unpacking {
             switch (entry) {
                 case Directory _ -> Files.createDirectory(path);
                 case RegularFile file -> {
-                    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                    try (FileChannel channel =
+                            FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                         write(file, channel);
                     }
                     restoration.give(path, name, file.attributes());
@@ -109,7 +111,10 @@ public final class Unpacking {
                 }
                 case HardLink link -> {
                     Path first = into.path(link.file());
-                    require(destinations.contains(first) && Files.isRegularFile(first, NOFOLLOW_LINKS), entry, "it is a link to no file");
+                    require(
+                            destinations.contains(first) && Files.isRegularFile(first, NOFOLLOW_LINKS),
+                            entry,
+                            "it is a link to no file");
                     Files.createLink(path, first);
                 }
             }
@@ -121,7 +126,8 @@ public final class Unpacking {
     private void write(RegularFile file, FileChannel to) throws IOException {
         for (int part = file.nextPart(0); part >= 0; part = file.nextPart(part + 1)) {
             Path stored = tree.part(file, part);
-            if (!sources.contains(stored) || !Files.isRegularFile(stored, NOFOLLOW_LINKS)
+            if (!sources.contains(stored)
+                    || !Files.isRegularFile(stored, NOFOLLOW_LINKS)
                     || Files.size(stored) != Blocks.partLength(file.size(), part)) {
                 throw damaged(file, "part " + part + " is missing or has the wrong size");
             }
@@ -169,7 +175,8 @@ public final class Unpacking {
         boolean contains(Path path) throws IOException {
             Path folder = path.getParent();
             if (!folder.equals(last)) {
-                if (!Files.isDirectory(folder, NOFOLLOW_LINKS) || !folder.toRealPath().equals(folder)) {
+                if (!Files.isDirectory(folder, NOFOLLOW_LINKS)
+                        || !folder.toRealPath().equals(folder)) {
                     return false;
                 }
                 last = folder;

@@ -44,7 +44,8 @@ final class MountedSnapshot implements ReadableSnapshot {
         for (Path device : devices.values()) {
             for (int looks = 0; !Files.exists(device); looks++) {
                 if (looks == MOST_LOOKS) {
-                    throw closedAfter(new NoSuchFileException(device.toString(), null, "the block device did not appear; does udev run?"));
+                    throw closedAfter(new NoSuchFileException(
+                            device.toString(), null, "the block device did not appear; does udev run?"));
                 }
                 LockSupport.parkNanos(LOOK.toNanos());
             }

@@ -47,7 +47,8 @@ final class Readers {
         for (Snap each : tree) {
             datasets.keys.load(state.partOf(each));
         }
-        String name = PREFIX + datasets.guest + ":" + UUID.randomUUID().toString().substring(0, 8);
+        String name =
+                PREFIX + datasets.guest + ":" + UUID.randomUUID().toString().substring(0, 8);
         Map<String, Path> devices = new TreeMap<>();
         for (Child child : snapshot.children()) {
             if (state.partOf(state.snapshot(child).orElseThrow()).isBlockDevice()) {
@@ -59,7 +60,8 @@ final class Readers {
         MountedSnapshot mounted = new MountedSnapshot(this, datasets, name, tree, devices);
         datasets.beingRead.add(mounted);
         try {
-            Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.createDirectories(files(name));
             // Children inherit these.
             List<String> own = List.of("readonly=on", "com.sun:auto-snapshot=false", "mountpoint=" + files(name));
@@ -74,7 +76,8 @@ final class Readers {
         }
     }
 
-    private void cloneAs(GuestDatasets datasets, Dataset from, Snap snapshot, String clone, List<String> own) throws IOException {
+    private void cloneAs(GuestDatasets datasets, Dataset from, Snap snapshot, String clone, List<String> own)
+            throws IOException {
         List<String> properties = new ArrayList<>(own);
         if (!from.isBlockDevice()) {
             properties.add("canmount=noauto");
@@ -148,7 +151,8 @@ final class Readers {
     void destroy(String name) throws IOException {
         try {
             detach(name);
-            List<String> all = zfs.run(List.of("zfs", "list", "-H", "-r", "-t", "all", "-o", "name", root + "/" + name));
+            List<String> all =
+                    zfs.run(List.of("zfs", "list", "-H", "-r", "-t", "all", "-o", "name", root + "/" + name));
             for (String each : all.stream().sorted(Comparator.reverseOrder()).toList()) {
                 zfs.runOnceFree(List.of("zfs", "destroy", each));
             }
@@ -163,7 +167,8 @@ final class Readers {
 
     /** Removes what nobody reads any more. What cannot go yet only takes room, and keeps no node from starting. */
     void sweep() throws IOException {
-        for (String dataset : zfs.run(List.of("zfs", "list", "-H", "-r", "-d", "1", "-t", "filesystem", "-o", "name", root))) {
+        for (String dataset :
+                zfs.run(List.of("zfs", "list", "-H", "-r", "-d", "1", "-t", "filesystem", "-o", "name", root))) {
             String name = dataset.substring(Math.min(dataset.length(), root.length() + 1));
             if (name.startsWith(PREFIX) && inUse.add(name)) {
                 try {

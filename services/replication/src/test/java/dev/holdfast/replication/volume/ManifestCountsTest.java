@@ -21,19 +21,22 @@ class ManifestCountsTest {
         VolumeDriver driver = DirectoryDriver.open(temp);
         driver.create("db");
         Files.writeString(driver.livePath("db").resolve("a"), "12345");
-        try (RandomAccessFile image = new RandomAccessFile(driver.livePath("db").resolve("image").toFile(), "rw")) {
+        try (RandomAccessFile image =
+                new RandomAccessFile(driver.livePath("db").resolve("image").toFile(), "rw")) {
             for (long at : new long[] {0, 2 * Blocks.BLOCK, 3 * Blocks.PART + 9}) {
                 image.seek(at);
                 image.write(1);
             }
         }
-        SnapshotOutcome taken = driver.snapshot(
-                new SnapshotRequest("db", 1, 1, "a", new Incarnation(1, 1), () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofMinutes(1)));
+        SnapshotOutcome taken = driver.snapshot(new SnapshotRequest(
+                "db", 1, 1, "a", new Incarnation(1, 1), () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofMinutes(1)));
 
-        try (ReadableSnapshot read = driver.read("db", ((SnapshotOutcome.Taken) taken).snapshot().id())) {
+        try (ReadableSnapshot read =
+                driver.read("db", ((SnapshotOutcome.Taken) taken).snapshot().id())) {
             Path manifest = read.folder().resolve("manifest");
             assertThat(ManifestFile.open(manifest).counts())
-                    .isEqualTo(new ManifestFile.Counts(3, 2, 5 + 2 * Blocks.BLOCK + 10, 4, 5 + Blocks.PART + 10 + Files.size(manifest)));
+                    .isEqualTo(new ManifestFile.Counts(
+                            3, 2, 5 + 2 * Blocks.BLOCK + 10, 4, 5 + Blocks.PART + 10 + Files.size(manifest)));
         }
     }
 }

@@ -57,17 +57,20 @@ class UnpackingTest {
         byte[] bytes = manifest();
         bytes[20] ^= 1;
 
-        assertThatThrownBy(() -> ManifestFile.open(Files.write(temp.resolve("manifest"), bytes))).isInstanceOf(SnapshotDamaged.class);
+        assertThatThrownBy(() -> ManifestFile.open(Files.write(temp.resolve("manifest"), bytes)))
+                .isInstanceOf(SnapshotDamaged.class);
     }
 
     private static RegularFile file(String path) {
-        return new RegularFile(path, USUAL, 4, new BlockHashes(Blocks.sha256().digest("kept".getBytes(StandardCharsets.UTF_8))));
+        return new RegularFile(
+                path, USUAL, 4, new BlockHashes(Blocks.sha256().digest("kept".getBytes(StandardCharsets.UTF_8))));
     }
 
     private static byte[] manifest(Entry... entries) {
         List<Entry> all = new ArrayList<>(List.of(new Directory("", USUAL)));
         all.addAll(List.of(entries));
-        return ManifestFormat.encode(new Manifest("db", new Snapshot("1-1-0", 1, 1, Duration.ZERO, "a", Store.LIFE), Form.COMPLETE, all));
+        return ManifestFormat.encode(
+                new Manifest("db", new Snapshot("1-1-0", 1, 1, Duration.ZERO, "a", Store.LIFE), Form.COMPLETE, all));
     }
 
     private void assertRefused(String words, Entry... entries) throws IOException {

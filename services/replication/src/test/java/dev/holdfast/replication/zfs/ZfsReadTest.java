@@ -36,7 +36,9 @@ class ZfsReadTest extends OwnerAndTarget {
     }
 
     private List<String> clones() throws IOException {
-        return Pools.zfs("list", "-H", "-r", "-o", "name", pools.pool("b")).stream().filter(name -> name.contains("backup:")).toList();
+        return Pools.zfs("list", "-H", "-r", "-o", "name", pools.pool("b")).stream()
+                .filter(name -> name.contains("backup:"))
+                .toList();
     }
 
     @Test
@@ -50,9 +52,11 @@ class ZfsReadTest extends OwnerAndTarget {
             assertThat(target.driver.guests()).containsExactly(Store.GUEST);
             assertThat(read.folder().resolve("file")).hasContent("first");
             assertThat(read.folder().resolve("log/wal")).hasContent("first");
-            assertThat(Files.readAttributes(read.folder().resolve("file"), "unix:ino,ctime,lastModifiedTime")).isEqualTo(unchanged);
+            assertThat(Files.readAttributes(read.folder().resolve("file"), "unix:ino,ctime,lastModifiedTime"))
+                    .isEqualTo(unchanged);
             assertThat(read.folder().startsWith(pools.mounts("b"))).isFalse();
-            assertThatIOException().isThrownBy(() -> Files.writeString(read.folder().resolve("log/new"), "no"));
+            assertThatIOException()
+                    .isThrownBy(() -> Files.writeString(read.folder().resolve("log/new"), "no"));
             read.requireIntact();
         }
 
@@ -63,7 +67,9 @@ class ZfsReadTest extends OwnerAndTarget {
     @Test
     void failoversGoThroughWhileAFileOfItIsOpen() throws Exception {
         try (ReadableSnapshot read = target.driver.read(Store.GUEST, first.id())) {
-            Process reader = new ProcessBuilder("sleep", "120").redirectInput(read.folder().resolve("log/wal").toFile()).start();
+            Process reader = new ProcessBuilder("sleep", "120")
+                    .redirectInput(read.folder().resolve("log/wal").toFile())
+                    .start();
 
             assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Promoted.class);
             assertThat(target.live().resolve("log/wal")).hasContent("first");

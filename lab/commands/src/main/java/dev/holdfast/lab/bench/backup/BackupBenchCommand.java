@@ -40,7 +40,11 @@ public final class BackupBenchCommand extends Verb {
     @Option(names = "--month", description = "30 daily backups of a guest that changes in pieces of 16 kB")
     private boolean month;
 
-    @Option(names = "--size", paramLabel = "MB", defaultValue = "1000", description = "Size of the guest. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--size",
+            paramLabel = "MB",
+            defaultValue = "1000",
+            description = "Size of the guest. Default: ${DEFAULT-VALUE}")
     private int size;
 
     @Option(
@@ -49,7 +53,11 @@ public final class BackupBenchCommand extends Verb {
             description = "Number of its small files. Default: 8 for each MB, and 100 with --year or --month")
     private Integer files;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "Rounds of the comparison. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "Rounds of the comparison. Default: ${DEFAULT-VALUE}")
     private int rounds;
 
     @Option(names = "--days", paramLabel = "N", description = "Another number of days for --year or --month")
@@ -78,7 +86,10 @@ public final class BackupBenchCommand extends Verb {
             description = "The guest's keep: daily, weekly, monthly. Default: ${DEFAULT-VALUE}")
     private List<Duration> keep;
 
-    @Option(names = "--folder", paramLabel = "DIR", description = "Folder for guest and backups. Default: a temporary folder")
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "Folder for guest and backups. Default: a temporary folder")
     private Path folder;
 
     @Override
@@ -108,7 +119,8 @@ public final class BackupBenchCommand extends Verb {
                 String where = "round " + round + " of " + rounds + ": ";
                 Path own = place.resolve("round");
                 try (Server server = Server.start(own)) {
-                    pairs.addAll(new SideBySide(data, own, server, node).run(round, step -> screen().progress(where + step + " ...")));
+                    pairs.addAll(new SideBySide(data, own, server, node)
+                            .run(round, step -> screen().progress(where + step + " ...")));
                 }
                 Folders.delete(own);
             }
@@ -148,7 +160,9 @@ public final class BackupBenchCommand extends Verb {
     }
 
     private static void between(String option, Integer value, int least, int most) {
-        require(value == null || (value >= least && value <= most), option + " " + value + ": must be " + least + " to " + most);
+        require(
+                value == null || (value >= least && value <= most),
+                option + " " + value + ": must be " + least + " to " + most);
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -84,7 +84,9 @@ public final class BackupJvm implements AutoCloseable {
             String id;
             try (ReadableSnapshot snapshot = driver.read(BenchGuest.NAME, newest)) {
                 TargetServer.facts(target);
-                id = new Archive(target, BenchGuest.NAME, Path.of(fields[1])).make(snapshot, job, Progress.NONE).id();
+                id = new Archive(target, BenchGuest.NAME, Path.of(fields[1]))
+                        .make(snapshot, job, Progress.NONE)
+                        .id();
             }
             System.out.println(id);
         }

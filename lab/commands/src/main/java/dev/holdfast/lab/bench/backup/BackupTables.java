@@ -19,13 +19,18 @@ record BackupTables(Screen screen) {
         List<Fields> runs = new ArrayList<>();
         List<Fields> ratios = new ArrayList<>();
         for (Change change : Change.values()) {
-            List<Pair> pairs = all.stream().filter(pair -> pair.change() == change).toList();
+            List<Pair> pairs =
+                    all.stream().filter(pair -> pair.change() == change).toList();
             runs.add(runs(change, "restic", pairs, Pair::restic));
             runs.add(runs(change, "holdfast", pairs, Pair::holdfast));
             ratios.add(Fields.of("change", change.words())
                     .and("timeRatio", ratio(pairs, run -> run.cost().seconds()))
                     .and("cpuRatio", ratio(pairs, run -> run.cost().cpuSeconds()))
-                    .and("memoryRatio", ratio(pairs, run -> run.cost().resticBytes() + run.cost().javaBytes())));
+                    .and(
+                            "memoryRatio",
+                            ratio(
+                                    pairs,
+                                    run -> run.cost().resticBytes() + run.cost().javaBytes())));
         }
         table(runs);
         table(ratios);
@@ -44,7 +49,9 @@ record BackupTables(Screen screen) {
         table(List.of(Fields.of("backups", result.backups().size())
                 .and("firstAddedMb", megabytes(result.backups().getFirst().added()))
                 .and("dailyAddedMb", megabytes(median(later, Backup::added)))
-                .and("dailySeconds", rounded(median(later, backup -> backup.took().toMillis() / 1e3)))));
+                .and(
+                        "dailySeconds",
+                        rounded(median(later, backup -> backup.took().toMillis() / 1e3)))));
         table(List.of(restore("oldest", result.oldest()), restore("newest", result.newest())));
     }
 
@@ -68,12 +75,17 @@ record BackupTables(Screen screen) {
 
     /** Of each pair first: its two runs had the same load around them. */
     private static double ratio(List<Pair> pairs, ToDoubleFunction<Run> value) {
-        return rounded(median(pairs, pair -> value.applyAsDouble(pair.holdfast()) / value.applyAsDouble(pair.restic())));
+        return rounded(
+                median(pairs, pair -> value.applyAsDouble(pair.holdfast()) / value.applyAsDouble(pair.restic())));
     }
 
     private void table(List<Fields> rows) {
         Listing<Fields> listing = new Listing<>(row -> row);
-        rows.getFirst().map().keySet().forEach(key -> listing.column(key, row -> String.valueOf(row.map().get(key))));
+        rows.getFirst()
+                .map()
+                .keySet()
+                .forEach(key ->
+                        listing.column(key, row -> String.valueOf(row.map().get(key))));
         screen.list(listing, rows);
         if (!screen.isJson()) {
             screen.line("");

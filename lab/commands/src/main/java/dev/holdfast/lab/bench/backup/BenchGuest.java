@@ -43,7 +43,8 @@ final class BenchGuest {
     static Archive.Job job(String parent, Instant dataAt) {
         GuestSpec spec = switch (GuestSpecFile.parse(NAME, SPEC)) {
             case GuestSpecReading.Accepted accepted -> accepted.spec();
-            case GuestSpecReading.Refused refused -> throw new IllegalStateException(refused.problems().toString());
+            case GuestSpecReading.Refused refused ->
+                throw new IllegalStateException(refused.problems().toString());
         };
         return new Archive.Job(spec, "bench", "bench", Map.of(NODE, "127.0.0.1"), NODE, dataAt, parent, false);
     }
@@ -56,7 +57,14 @@ final class BenchGuest {
     ReadableSnapshot snapshot() throws IOException {
         long number = ++sequence;
         SnapshotRequest request = new SnapshotRequest(
-                NAME, 1, number, NODE, new Incarnation(1, 1), () -> Duration.ofSeconds(number), Pause.NOT_RUNNING, Duration.ofHours(1));
+                NAME,
+                1,
+                number,
+                NODE,
+                new Incarnation(1, 1),
+                () -> Duration.ofSeconds(number),
+                Pause.NOT_RUNNING,
+                Duration.ofHours(1));
         return switch (driver.snapshot(request)) {
             case SnapshotOutcome.Taken taken -> {
                 driver.retain(NAME, 1, Set.of());

@@ -23,6 +23,7 @@ record Cost(double seconds, double cpuSeconds, long resticBytes, long javaBytes)
     private static final double TICKS_A_SECOND = 100;
     /** Fields of {@code /proc/PID/stat}: two for the process's own CPU time, then two for that of its ended children. */
     private static final int OWN_CPU = 14;
+
     private static final int CHILDRENS_CPU = 16;
 
     /** Runs restic to its end. No other child of this process may end meanwhile. */
@@ -30,7 +31,8 @@ record Cost(double seconds, double cpuSeconds, long resticBytes, long javaBytes)
         double cpuBefore = cpuSeconds(ProcessHandle.current(), CHILDRENS_CPU);
         long begun = System.nanoTime();
         long peak = 0;
-        Process process = restic.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process =
+                restic.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             while (!process.waitFor(LOOK_EVERY)) {
                 peak = Math.max(peak, resticPeak(process.toHandle()));
@@ -40,7 +42,8 @@ record Cost(double seconds, double cpuSeconds, long resticBytes, long javaBytes)
         }
         double seconds = (System.nanoTime() - begun) / 1e9;
         if (process.exitValue() != 0) {
-            throw new IOException("restic exited with " + process.exitValue() + ": " + Files.readString(log).strip());
+            throw new IOException("restic exited with " + process.exitValue() + ": "
+                    + Files.readString(log).strip());
         }
         return new Cost(seconds, cpuSeconds(ProcessHandle.current(), CHILDRENS_CPU) - cpuBefore, peak, 0);
     }
@@ -61,7 +64,11 @@ record Cost(double seconds, double cpuSeconds, long resticBytes, long javaBytes)
         if (task.state() != Future.State.SUCCESS) {
             throw new IOException(task.exceptionNow().getMessage(), task.exceptionNow());
         }
-        return new Cost(seconds, cpuSeconds(java, OWN_CPU) - cpuBefore, peak, Math.max(most, bytes(status(java), "VmRSS:")) - before);
+        return new Cost(
+                seconds,
+                cpuSeconds(java, OWN_CPU) - cpuBefore,
+                peak,
+                Math.max(most, bytes(status(java), "VmRSS:")) - before);
     }
 
     private static long resticPeak(ProcessHandle process) {
@@ -82,13 +89,19 @@ record Cost(double seconds, double cpuSeconds, long resticBytes, long javaBytes)
     }
 
     private static long bytes(List<String> status, String name) {
-        return status.stream().filter(line -> line.startsWith(name)).mapToLong(kb -> 1024 * Long.parseLong(kb.replaceAll("\\D", ""))).sum();
+        return status.stream()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(kb -> 1024 * Long.parseLong(kb.replaceAll("\\D", "")))
+                .sum();
     }
 
     /** The sum from that field to the last one of CPU time. The third field is the first after the name. */
     private static double cpuSeconds(ProcessHandle process, int from) throws IOException {
         String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return IntStream.rangeClosed(from, CHILDRENS_CPU + 1).mapToLong(field -> Long.parseLong(fields[field - 3])).sum() / TICKS_A_SECOND;
+        return IntStream.rangeClosed(from, CHILDRENS_CPU + 1)
+                        .mapToLong(field -> Long.parseLong(fields[field - 3]))
+                        .sum()
+                / TICKS_A_SECOND;
     }
 }

@@ -14,14 +14,18 @@ final class Folders {
 
     static long bytes(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
-            return all.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
+            return all.map(Path::toFile)
+                    .filter(File::isFile)
+                    .mapToLong(File::length)
+                    .sum();
         }
     }
 
     static void delete(Path folder) throws IOException {
         if (Files.exists(folder)) {
             try (Stream<Path> all = Files.walk(folder)) {
-                all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
+                all.sorted(Comparator.reverseOrder())
+                        .forEach(path -> path.toFile().delete());
             }
         }
     }

@@ -64,7 +64,8 @@ record GuestData(int megabytes, int smallFiles, int segmentMegabytes) {
             return false;
         }
         for (Path name : names) {
-            if (Files.isRegularFile(one.resolve(name)) && Files.mismatch(one.resolve(name), other.resolve(name)) != -1) {
+            if (Files.isRegularFile(one.resolve(name))
+                    && Files.mismatch(one.resolve(name), other.resolve(name)) != -1) {
                 return false;
             }
         }

@@ -77,7 +77,11 @@ final class History {
         for (int day = 1; day <= oldest; day++) {
             advance(then, day);
         }
-        return new Result(backups, steps, restore(oldest, then), restore(dayOf(kept.getLast().id()), guest.live()));
+        return new Result(
+                backups,
+                steps,
+                restore(oldest, then),
+                restore(dayOf(kept.getLast().id()), guest.live()));
     }
 
     private void advance(Path files, int day) throws IOException {
@@ -93,7 +97,8 @@ final class History {
         try (ReadableSnapshot snapshot = guest.snapshot()) {
             String parent = backups.isEmpty() ? null : backups.getLast().id();
             Backup backup = archive.make(snapshot, BenchGuest.job(parent, timeOf(day)), Progress.NONE);
-            Files.setLastModifiedTime(repository().resolve("snapshots").resolve(backup.id()), FileTime.from(timeOf(day)));
+            Files.setLastModifiedTime(
+                    repository().resolve("snapshots").resolve(backup.id()), FileTime.from(timeOf(day)));
             backups.add(backup);
             verdicts.put(backup.id(), day % PROVEN_EVERY_DAYS == 1 ? Verdict.PROVEN : Verdict.NOT_PROVEN);
         }
@@ -112,7 +117,13 @@ final class History {
         if (thinned.outcome() != Thinned.Outcome.THINNED) {
             throw new IOException("thinning on day " + day + ": " + thinned.reason());
         }
-        return new Step(day, before, Folders.bytes(repository()), thinned.kept().size(), thinned.removed().size(), seconds);
+        return new Step(
+                day,
+                before,
+                Folders.bytes(repository()),
+                thinned.kept().size(),
+                thinned.removed().size(),
+                seconds);
     }
 
     private Restore restore(int day, Path expected) throws IOException, BackupException, InterruptedException {

@@ -27,16 +27,24 @@ record Server(Process process, Path served, String address) implements AutoClose
         Path served = Files.createDirectories(place.resolve("served"));
         Path log = place.resolve("rclone.log");
         Process process = new ProcessBuilder(
-                        "rclone", "serve", "restic", "--config=", "--append-only", "--cache-objects=false", "--addr=127.0.0.1:0",
+                        "rclone",
+                        "serve",
+                        "restic",
+                        "--config=",
+                        "--append-only",
+                        "--cache-objects=false",
+                        "--addr=127.0.0.1:0",
                         served.toAbsolutePath().toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        Waiting.until(() -> !process.isAlive() || address(log).isPresent(), Duration.ofMinutes(1), Duration.ofMillis(50));
+        Waiting.until(
+                () -> !process.isAlive() || address(log).isPresent(), Duration.ofMinutes(1), Duration.ofMillis(50));
         Optional<String> address = address(log);
         if (address.isEmpty()) {
             process.destroyForcibly();
-            throw new IOException("rclone did not start: " + Files.readString(log).strip());
+            throw new IOException(
+                    "rclone did not start: " + Files.readString(log).strip());
         }
         return new Server(process, served, "rest:" + address.get());
     }
@@ -51,7 +59,10 @@ record Server(Process process, Path served, String address) implements AutoClose
 
     private static Optional<String> address(Path log) {
         try {
-            return ADDRESS.matcher(Files.readString(log)).results().map(MatchResult::group).findFirst();
+            return ADDRESS.matcher(Files.readString(log))
+                    .results()
+                    .map(MatchResult::group)
+                    .findFirst();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -110,7 +110,8 @@ final class SideBySide {
     }
 
     private Cost restic(Path directory) throws IOException, InterruptedException {
-        ProcessBuilder restic = new ProcessBuilder("nice", "-n", "10", "restic", "backup", ".").directory(directory.toFile());
+        ProcessBuilder restic =
+                new ProcessBuilder("nice", "-n", "10", "restic", "backup", ".").directory(directory.toFile());
         restic.environment().keySet().removeIf(name -> name.startsWith("RESTIC_"));
         restic.environment().put("RESTIC_REPOSITORY", server.address() + BY_HAND);
         restic.environment().put("RESTIC_PASSWORD", Server.PASSWORD);

@@ -53,14 +53,16 @@ class BackupBenchTest {
         List<String> lines = bench("--rounds 1 --size 3");
 
         assertThat(lines).hasSize(12);
-        assertThat(lines.subList(0, 8)).noneMatch(line -> line.contains("\"cpuSeconds\":0.0,") || line.contains("\"resticMb\":0.0,"));
+        assertThat(lines.subList(0, 8))
+                .noneMatch(line -> line.contains("\"cpuSeconds\":0.0,") || line.contains("\"resticMb\":0.0,"));
         assertThat(lines.subList(0, 2)).allMatch(line -> line.matches(".*\"addedMb\":2\\.\\d+}"));
     }
 
     private List<String> bench(String arguments) {
         for (String tool : List.of("restic", "rclone")) {
             assumeTrue(
-                    Stream.of(System.getenv("PATH").split(":")).anyMatch(folder -> Files.isExecutable(Path.of(folder, tool))),
+                    Stream.of(System.getenv("PATH").split(":"))
+                            .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool))),
                     "no " + tool + " here: infra/ci/prepare installs it");
         }
         StringWriter out = new StringWriter();
