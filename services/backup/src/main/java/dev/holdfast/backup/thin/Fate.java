@@ -10,6 +10,8 @@ public enum Fate {
     MONTHLY,
     WEEKLY,
     DAILY,
+    /** A person asked for it, within the daily period of {@code keep}. */
+    REQUESTED,
     /** The log does not know it. It stays, and counts for no period. */
     UNKNOWN,
     REMOVE

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public final class ThinningRule {
 
-    /** Everything of this time stays, such as a backup that was made before a risky change. */
+    /** Everything of this time stays. */
     public static final Duration RECENT = Duration.ofHours(24);
 
     /** Periods expire only while backups are made: for so long after the newest one that is not recent. */
@@ -82,6 +82,10 @@ public final class ThinningRule {
         keepOneOfEach(
                 TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), Fate.WEEKLY);
         keepOneOfEach(day -> day, known.keep().daily(), Fate.DAILY);
+        backups.stream()
+                .filter(it -> known.requested().contains(it.id()))
+                .filter(it -> it.at().isAfter(keepFrom.minus(known.keep().daily())))
+                .forEach(it -> keep(it, Fate.REQUESTED));
         return fates;
     }
 

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot's id is the time of its arrival here. */
@@ -25,6 +27,7 @@ class ThinningRuleTest {
     private final List<Arrival> arrivals = new ArrayList<>();
     private final Map<String, Verdict> log = new HashMap<>();
     private final Map<String, Instant> made = new HashMap<>();
+    private final Set<String> requested = new HashSet<>();
 
     @Test
     void aYearOfDailyBackupsKeepsTheFirstOfEachMonthWeekAndDay() {
@@ -100,6 +103,20 @@ class ThinningRuleTest {
 
         assertThat(fates(NOTHING, NOW).values())
                 .containsExactly(Fate.REMOVE, Fate.NEWEST_PROVEN, Fate.REMOVE, Fate.NEWEST, Fate.REMOVE, Fate.NEWEST);
+    }
+
+    @Test
+    void aBackupThatAPersonAskedForStaysAsLongAsTheDailyOnes() {
+        year(Duration.ZERO, NOT_PROVEN);
+        String old = add("2025-12-16T15:00:00Z", NOT_PROVEN);
+        String beforeAChange = add("2025-12-20T15:00:00Z", NOT_PROVEN);
+        String unasked = add("2025-12-20T16:00:00Z", NOT_PROVEN);
+        requested.addAll(List.of(old, beforeAChange));
+
+        assertThat(fates(BackupKeep.DEFAULT, NOW))
+                .containsEntry(old, Fate.REMOVE)
+                .containsEntry(beforeAChange, Fate.REQUESTED)
+                .containsEntry(unasked, Fate.REMOVE);
     }
 
     @Test
@@ -196,7 +213,7 @@ class ThinningRuleTest {
     }
 
     private Map<String, Fate> fates(BackupKeep keep, Instant now) {
-        return ThinningRule.fates(arrivals, new Known(keep, log, made), now);
+        return ThinningRule.fates(arrivals, new Known(keep, log, made, requested), now);
     }
 
     private List<String> kept(BackupKeep keep, Instant now) {

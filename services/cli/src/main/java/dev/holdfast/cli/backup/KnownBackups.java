@@ -1,8 +1,8 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.thin.Known;
-import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;
+import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLedger;
@@ -14,8 +14,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** What the log knows, by guest and as thinning needs it. A guest whose {@code keep} is not known is left out. */
 final class KnownBackups {
@@ -27,12 +29,16 @@ final class KnownBackups {
         for (String guest : ledger.guests()) {
             Map<String, Verdict> backups = new HashMap<>();
             Map<String, Instant> made = new HashMap<>();
+            Set<String> requested = new HashSet<>();
             for (BackupLedger.Entry entry : ledger.backups(guest)) {
+                if (entry.requested()) {
+                    requested.add(entry.backup().id());
+                }
                 made.put(entry.backup().id(), entry.backup().at());
                 backups.put(
                         entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
             }
-            ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups, made)));
+            ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups, made, requested)));
         }
         return known;
     }
@@ -42,11 +48,15 @@ final class KnownBackups {
         Map<String, Map<String, Verdict>> backups = new HashMap<>();
         Map<String, BackupKeep> keeps = new HashMap<>();
         Map<String, Map<String, Instant>> made = new HashMap<>();
+        Map<String, Set<String>> requested = new HashMap<>();
         try (InputStream in = Files.newInputStream(file)) {
             BackupListFile.read(in, file.toString(), line -> {
                 backups.computeIfAbsent(line.guest(), _ -> new HashMap<>())
                         .put(line.id(), Objects.requireNonNullElse(line.verdict(), Verdict.NOT_PROVEN));
                 made.computeIfAbsent(line.guest(), _ -> new HashMap<>()).put(line.id(), line.at());
+                if (line.requested()) {
+                    requested.computeIfAbsent(line.guest(), _ -> new HashSet<>()).add(line.id());
+                }
                 if (line.keep() != null) {
                     keeps.put(line.guest(), line.keep());
                 }
@@ -57,7 +67,7 @@ final class KnownBackups {
                     + ". Write it on a node with './holdfast backup list --all -o json'");
         }
         Map<String, Known> known = new HashMap<>();
-        keeps.forEach((guest, keep) -> known.put(guest, new Known(keep, backups.get(guest), made.get(guest))));
+        keeps.forEach((guest, keep) -> known.put(guest, new Known(keep, backups.get(guest), made.get(guest), requested.getOrDefault(guest, Set.of()))));
         return known;
     }
 }

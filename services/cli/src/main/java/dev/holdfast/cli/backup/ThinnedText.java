@@ -68,7 +68,7 @@ record ThinnedText(Screen screen) {
             case REMOVE -> "remove";
             case UNKNOWN -> (snapshot.removed() ? "remove" : "keep") + ": not on the log";
             case RECENT -> "keep: last 24 hours";
-            case NEWEST_PROVEN, NEWEST, MONTHLY, WEEKLY, DAILY -> "keep: " + words(snapshot.fate());
+            case NEWEST_PROVEN, NEWEST, MONTHLY, WEEKLY, DAILY, REQUESTED -> "keep: " + words(snapshot.fate());
         };
     }
 

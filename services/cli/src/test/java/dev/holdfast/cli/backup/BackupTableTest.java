@@ -56,7 +56,7 @@ class BackupTableTest {
                                             false,
                                             Duration.ZERO,
                                             "restic",
-                                            ""),
+                                            ""), false,
                                     List.of()))
                             .toList(),
                     null);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.backup.thin.Known;
 import dev.holdfast.core.backup.Backup;
-import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;
+import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class KnownBackupsTest {
@@ -45,13 +46,14 @@ class KnownBackupsTest {
                         new Known(
                                 keep,
                                 Map.of("untried", Verdict.NOT_PROVEN, "good", Verdict.PROVEN, "rotten", Verdict.FAILED),
-                                Map.of("untried", Instant.EPOCH, "good", Instant.EPOCH, "rotten", Instant.EPOCH))));
+                                Map.of("untried", Instant.EPOCH, "good", Instant.EPOCH, "rotten", Instant.EPOCH),
+ Set.of("good"))));
     }
 
     private void backUp(String guest, String id, Verdict... verdicts) {
         Instant at = Instant.EPOCH;
         Backup backup = new Backup(id, "vault", "b", null, at, at, 1, 1, 1, false, Duration.ZERO, "restic 0.14.0", "");
-        decide(new BackupEvent.BackupFiled(guest, sequence, null, backup, null));
+        decide(new BackupEvent.BackupFiled(guest, sequence, id.equals("good") ? "a command" : null, backup, null));
         for (Verdict verdict : verdicts) {
             decide(new BackupEvent.ProofFiled(
                     guest, sequence, null, new Proof(verdict, id, "vault", "b", at, at, 1, null, null, "")));

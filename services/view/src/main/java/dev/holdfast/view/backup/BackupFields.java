@@ -57,6 +57,7 @@ public final class BackupFields {
         Proof verdict = entry.verdict().orElse(null);
         return facts(entry.guest(), entry.backup())
                 .and("decision", entry.decision())
+                .and("requested", entry.requested())
                 .and("onLog", true)
                 .and("atTarget", atTarget)
                 .and("keep", keep == null ? null : keep(keep))

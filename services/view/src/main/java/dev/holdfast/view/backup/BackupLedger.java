@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,8 +97,9 @@ public final class BackupLedger {
      * A backup and its proofs, oldest first.
      *
      * @param backup without its replica and remarks
+     * @param requested whether a person asked for it
      */
-    public record Entry(String guest, long decision, Backup backup, List<Filed<Proof>> proofs) {
+    public record Entry(String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs) {
 
         /** The last proof that passed or failed. One that was not tried to its end says nothing. */
         public Optional<Proof> verdict() {
@@ -112,6 +114,7 @@ public final class BackupLedger {
         private final List<Filed<Backup>> backups = new ArrayList<>();
         private final List<Filed<Proof>> proofs = new ArrayList<>();
         private final List<Filed<BackupFailure>> failures = new ArrayList<>();
+        private final Set<String> requested = new HashSet<>();
         private BackupPolicy policy;
         private Instant ended;
     }
@@ -190,8 +193,12 @@ public final class BackupLedger {
             return;
         }
         switch (decision.event()) {
-            case BackupEvent.BackupFiled filed ->
+            case BackupEvent.BackupFiled filed -> {
+                if (filed.commandId() != null) {
+                    account(guest).requested.add(filed.backup().id());
+                }
                 add(account(guest).backups, new Filed<>(name(guest), number, at, slim(filed.backup())));
+            }
             case BackupEvent.ProofFiled filed ->
                 add(account(guest).proofs, new Filed<>(name(guest), number, at, filed.proof()));
             case BackupEvent.BackupFailureFiled filed ->
@@ -261,6 +268,7 @@ public final class BackupLedger {
                         guest,
                         filed.decision(),
                         filed.what(),
+                        known(guest).requested.contains(filed.what().id()),
                         proofs.getOrDefault(filed.what().id(), List.of())))
                 .toList();
     }

@@ -32,8 +32,9 @@ public final class BackupListFile {
      * @param at when it was complete, by the clock of its node
      * @param keep the guest's; null if it is not known
      * @param verdict of its last proof that passed or failed; null for none
+     * @param requested whether a person asked for it
      */
-    public record Line(String guest, String target, String id, Instant at, BackupKeep keep, Proof.Verdict verdict) {
+    public record Line(String guest, String target, String id, Instant at, BackupKeep keep, Proof.Verdict verdict, boolean requested) {
 
         public boolean isProven() {
             return verdict == Proof.Verdict.PROVEN;
@@ -100,7 +101,8 @@ public final class BackupListFile {
                 id,
                 Instant.parse(required(values, "at")),
                 keep,
-                verdict(values.get("verdict")));
+                verdict(values.get("verdict")),
+                Boolean.parseBoolean(values.get("requested")));
     }
 
     private static Proof.Verdict verdict(String text) {

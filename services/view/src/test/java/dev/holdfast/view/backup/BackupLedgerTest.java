@@ -48,15 +48,22 @@ class BackupLedgerTest {
     }
 
     @Test
+    void theListSaysWhichBackupAPersonAskedFor() throws IOException {
+        String file = listOfDb().replaceFirst("\"requested\":false", "\"requested\":true");
+
+        assertThat(read(file.getBytes(UTF_8))).extracting(Line::requested).containsExactly(true, false, false);
+    }
+
+    @Test
     void theListCarriesForEachBackupItsLastProofThatPassedOrFailed() throws IOException {
         String file = listOfDb() + Json.line(BackupFields.unknown("db", "vault", id(9), day(9), day(9)));
 
         assertThat(read(file.getBytes(UTF_16)))
                 .isEqualTo(read(("\uFEFF" + file).getBytes(UTF_8)))
                 .containsExactly(
-                        new Line("db", "vault", id(0), day(0), BackupKeep.DEFAULT, PROVEN),
-                        new Line("db", "vault", id(1), day(1), BackupKeep.DEFAULT, FAILED),
-                        new Line("db", "vault", id(2), day(2), BackupKeep.DEFAULT, null));
+                        new Line("db", "vault", id(0), day(0), BackupKeep.DEFAULT, PROVEN, false),
+                        new Line("db", "vault", id(1), day(1), BackupKeep.DEFAULT, FAILED, false),
+                        new Line("db", "vault", id(2), day(2), BackupKeep.DEFAULT, null, false));
     }
 
     @Test
