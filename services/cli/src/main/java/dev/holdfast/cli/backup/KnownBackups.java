@@ -1,8 +1,8 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.thin.Known;
-import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.backup.Proof;
+import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLedger;
@@ -38,7 +38,8 @@ final class KnownBackups {
                 backups.put(
                         entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
             }
-            ledger.policy(guest).ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups, made, requested)));
+            ledger.policy(guest)
+                    .ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups, made, requested)));
         }
         return known;
     }
@@ -55,7 +56,9 @@ final class KnownBackups {
                         .put(line.id(), Objects.requireNonNullElse(line.verdict(), Verdict.NOT_PROVEN));
                 made.computeIfAbsent(line.guest(), _ -> new HashMap<>()).put(line.id(), line.at());
                 if (line.requested()) {
-                    requested.computeIfAbsent(line.guest(), _ -> new HashSet<>()).add(line.id());
+                    requested
+                            .computeIfAbsent(line.guest(), _ -> new HashSet<>())
+                            .add(line.id());
                 }
                 if (line.keep() != null) {
                     keeps.put(line.guest(), line.keep());
@@ -67,7 +70,8 @@ final class KnownBackups {
                     + ". Write it on a node with './holdfast backup list --all -o json'");
         }
         Map<String, Known> known = new HashMap<>();
-        keeps.forEach((guest, keep) -> known.put(guest, new Known(keep, backups.get(guest), made.get(guest), requested.getOrDefault(guest, Set.of()))));
+        keeps.forEach((guest, keep) -> known.put(
+                guest, new Known(keep, backups.get(guest), made.get(guest), requested.getOrDefault(guest, Set.of()))));
         return known;
     }
 }

@@ -88,7 +88,13 @@ public final class Beside {
                 %1$s is added from %2$s. It is stopped on %3$s, will listen at %4$s, and is not backed up.
                 Start it with: ./holdfast guest start %1$s
                 After it has run, allow other nodes with: ./holdfast guest set %1$s nodes.allowed=""";
-        return new Outcome(Outcome.Result.ADDED, backup, name, node, text.formatted(name, backup.named(), node, place(spec)), notes);
+        return new Outcome(
+                Outcome.Result.ADDED,
+                backup,
+                name,
+                node,
+                text.formatted(name, backup.named(), node, place(spec)),
+                notes);
     }
 
     private static String place(GuestSpec spec) {

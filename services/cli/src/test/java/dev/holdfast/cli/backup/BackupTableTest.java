@@ -56,7 +56,8 @@ class BackupTableTest {
                                             false,
                                             Duration.ZERO,
                                             "restic",
-                                            ""), false,
+                                            ""),
+                                    false,
                                     List.of()))
                             .toList(),
                     null);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.backup.thin.Known;
 import dev.holdfast.core.backup.Backup;
-import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.backup.Proof;
+import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
@@ -47,7 +47,7 @@ class KnownBackupsTest {
                                 keep,
                                 Map.of("untried", Verdict.NOT_PROVEN, "good", Verdict.PROVEN, "rotten", Verdict.FAILED),
                                 Map.of("untried", Instant.EPOCH, "good", Instant.EPOCH, "rotten", Instant.EPOCH),
- Set.of("good"))));
+                                Set.of("good"))));
     }
 
     private void backUp(String guest, String id, Verdict... verdicts) {

@@ -34,7 +34,14 @@ public final class BackupListFile {
      * @param verdict of its last proof that passed or failed; null for none
      * @param requested whether a person asked for it
      */
-    public record Line(String guest, String target, String id, Instant at, BackupKeep keep, Proof.Verdict verdict, boolean requested) {
+    public record Line(
+            String guest,
+            String target,
+            String id,
+            Instant at,
+            BackupKeep keep,
+            Proof.Verdict verdict,
+            boolean requested) {
 
         public boolean isProven() {
             return verdict == Proof.Verdict.PROVEN;
