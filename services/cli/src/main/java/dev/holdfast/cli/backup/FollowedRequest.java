@@ -28,6 +28,7 @@ final class FollowedRequest {
     private long order = -1;
     private String step;
     private int unshown;
+    private boolean wasMissing;
     private String said;
     private Secrets secrets = Secrets.NONE;
 
@@ -84,11 +85,18 @@ final class FollowedRequest {
         if (!isOrdered
                 && (backups.request() == null
                         || !command.equals(backups.request().commandId()))) {
-            String reason = state == null ? "the guest was removed" : "the log no longer has it";
-            end = new BackupEvent.BackupRequestGivenUp(guest, command, reason);
-        } else if (backups.order() != null) {
+            // One transaction becomes readable on two topics at slightly different moments, so one look is not enough.
+            if (wasMissing) {
+                String reason = state == null ? "the guest was removed" : "the log no longer has it";
+                end = new BackupEvent.BackupRequestGivenUp(guest, command, reason);
+            }
+            wasMissing = true;
+            return;
+        }
+        wasMissing = false;
+        if (backups.order() != null) {
             ordered(backups.order());
-        } else if (backups.waiting() != null) {
+        } else if (backups.waiting() != null && order < 0) {
             sayWaiting(backups.waiting());
         }
     }

@@ -105,6 +105,17 @@ class FollowedRequestTest {
     }
 
     @Test
+    void aStateThatLagsBehindTheEventsNeitherEndsItNorSaysThatItWaits() {
+        request.see(guest(null, null, null));
+        request.take(new BackupEvent.MakeBackup("db", order(5, "mine")));
+        request.see(guest(null, new BackupRequest(BackupOrder.Kind.MAKE, "mine", null), "no node has a replica"));
+        request.see(guest(null, null, null));
+
+        assertThat(request.isOver()).isFalse();
+        assertThat(err.toString().lines()).containsExactly("Node b backs up db to vault.");
+    }
+
+    @Test
     void onlyAProofThatPassedExitsWithZero() {
         for (Proof.Verdict verdict : Proof.Verdict.values()) {
             FollowedRequest proof = request(OutputFormat.TEXT);
@@ -149,6 +160,7 @@ class FollowedRequestTest {
 
         assertThat(json.show()).isEqualTo(1);
         assertThat(out.toString().lines())
+                .singleElement()
                 .singleElement()
                 .asString()
                 .contains("\"result\":\"failed\"", "\"reason\":\"it is full\"");
