@@ -161,7 +161,6 @@ class FollowedRequestTest {
         assertThat(json.show()).isEqualTo(1);
         assertThat(out.toString().lines())
                 .singleElement()
-                .singleElement()
                 .asString()
                 .contains("\"result\":\"failed\"", "\"reason\":\"it is full\"");
     }
@@ -172,6 +171,7 @@ class FollowedRequestTest {
 
         request.take(new BackupEvent.BackupRequestGivenUp("db", "mine", "it waited too long"));
         request.see(null);
+        other.see(null);
         other.see(null);
 
         assertThat(List.of(request.show(), other.show())).containsOnly(1);
