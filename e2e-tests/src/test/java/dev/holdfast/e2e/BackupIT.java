@@ -57,9 +57,10 @@ class BackupIT {
         cluster.holdfast(0, "backup", "target", "check", "vault");
         cluster.holdfast(0, "guest", "set", GUEST, "backup.to=vault");
         cluster.await(
-                "the first backup is made and its proof has ended",
+                "the first backup is made and its proof has a verdict",
                 PATIENCE,
-                () -> backups().proven() != null || backups().unproven() != null);
+                () -> backups().proven() != null
+                        || backups().unproven() != null && backups().unproven().verdict() == Proof.Verdict.FAILED);
     }
 
     @AfterAll
@@ -116,7 +117,7 @@ class BackupIT {
 
     @Test
     @Order(4)
-    void aTargetThatRefusesEndsInAReportAndTheGuestNoticesNothing() throws IOException {
+    void aTargetThatRefusesEndsInAReportTheGuestNoticesNothingAndTheBackupIsRepeated() throws IOException {
         int lapses = cluster.events(NodeLapsed.class).size();
         try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String refusing = Files.readString(vaultFile)
@@ -131,6 +132,10 @@ class BackupIT {
         }
         assertThat(cluster.events(NodeLapsed.class)).hasSize(lapses);
         assertThat(cluster.runner()).isPresent();
+        cluster.await(
+                "the backup is repeated by itself",
+                PATIENCE,
+                () -> backups().failure() == null && backups().order() == null);
     }
 
     @Test

@@ -37,10 +37,17 @@ class BackupTargetPageIT {
                 assertThat(lab.run(node, script(steps.get(2), "a"))).contains("It refuses to delete.");
             }
             lab.run("a", "holdfast guest add /usr/share/doc/holdfast/examples/web-server.yaml");
-            String guest = lab.run("a", "sed -n 's/^name: *//p' /usr/share/doc/holdfast/examples/web-server.yaml").strip();
-            Waiting.until(() -> lab.succeeds("a", "holdfast replicate now " + guest), Duration.ofMinutes(2), Duration.ofSeconds(2));
+            String guest = lab.run("a", "sed -n 's/^name: *//p' /usr/share/doc/holdfast/examples/web-server.yaml")
+                    .strip();
+            Waiting.until(
+                    () -> lab.succeeds("a", "holdfast replicate now " + guest),
+                    Duration.ofMinutes(2),
+                    Duration.ofSeconds(2));
             lab.run("a", "holdfast guest set " + guest + " backup.to=vault backup.prove=none");
-            Waiting.until(() -> lab.run("a", "holdfast backup list").contains("UTC"), Duration.ofMinutes(2), Duration.ofSeconds(2));
+            Waiting.until(
+                    () -> lab.run("a", "holdfast backup list").contains("UTC"),
+                    Duration.ofMinutes(2),
+                    Duration.ofSeconds(2));
             assertThat(lab.run("a", "holdfast backup prove " + guest)).contains("is proven");
 
             lab.run("a", script(steps.get(3), "a"));
@@ -48,9 +55,13 @@ class BackupTargetPageIT {
                 lab.write(VAULT, Path.of(file).getFileName().toString(), lab.run("a", "cat /var/lib/holdfast/" + file));
             }
             assertThat(lab.run(VAULT, script(steps.get(3), "vault"))).contains("keep: newest proven");
-            assertThat(lab.run(VAULT, "systemctl start holdfast-backup-thin && journalctl --sync && journalctl -u holdfast-backup-thin"))
+            assertThat(
+                            lab.run(
+                                    VAULT,
+                                    "systemctl start holdfast-backup-thin && journalctl --sync && journalctl -u holdfast-backup-thin"))
                     .containsPattern(guest + " +thinned");
-            assertThat(lab.run("a", "holdfast backup now " + guest + " && holdfast status")).contains("free, noted");
+            assertThat(lab.run("a", "holdfast backup now " + guest + " && holdfast status"))
+                    .contains("free, noted");
         }
     }
 
