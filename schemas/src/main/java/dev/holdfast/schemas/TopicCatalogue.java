@@ -91,10 +91,10 @@ public final class TopicCatalogue {
             "fence.commands",
             "the node to be powered off",
             "the quorum service",
-            "Orders to power a node off.",
+            "Orders to power a node off or on, each to one incarnation of another node.",
             false,
             false,
-            List.of("FenceNode"),
+            List.of("FenceNode", "PowerOnNode"),
             JOURNALLED,
             byBroker(all(), OUTPUT_BYTES));
 
@@ -102,11 +102,10 @@ public final class TopicCatalogue {
             "fence.reports",
             "the node that was to be powered off, or to send an alert",
             "the recovery service of the node that ran the fence agent or sent the alert",
-            "What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused as "
-                    + "unasked and fences no node.",
+            "What became of alerts, and what fence agents said. A FenceReport counts only as the answer to the open order.",
             false,
             false,
-            List.of("FenceReport", "AlertReport"),
+            List.of("FenceReport", "AlertReport", "FenceCheck", "PowerOnReport"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 

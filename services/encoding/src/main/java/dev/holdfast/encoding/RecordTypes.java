@@ -1,16 +1,19 @@
 package dev.holdfast.encoding;
 
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
@@ -25,7 +28,8 @@ final class RecordTypes {
 
     static final List<Class<?>> ALL = Stream.of(
                     NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, GuestSpecChange.class, OperatorCommand.class,
-                    GuestEvent.GuestCommand.class, GuestReport.class, FenceNode.class, FenceReport.class, AlertReport.class,
+                    GuestEvent.GuestCommand.class, GuestReport.class, FenceEvent.PowerOrder.class, FenceReport.class,
+                    AlertReport.class, FenceCheck.class, PowerOnReport.class,
                     GuestEvent.ReplicaCommand.class, ReplicaReport.class, BackupReport.class, Decision.class, ClusterView.class,
                     Progress.class, JournalHead.class, NodeState.class, GuestState.class, JournalEntry.class, DeadLetter.class)
             .flatMap(RecordTypes::records)

@@ -168,6 +168,7 @@ record Candidates(List<String> ranked, List<String> refused) {
         List<String> preferred = guest.spec().nodes().preferred();
         return Comparator.<String>comparingInt(
                         node -> preferred.contains(node) ? preferred.indexOf(node) : preferred.size())
+                .thenComparing(node -> RoleRules.leads(state.node(node)))
                 .thenComparingLong(node -> load(state, node))
                 .thenComparingInt(node -> state.settings().nodes().indexOf(node));
     }

@@ -33,6 +33,10 @@ final class Commands {
                 answer(turn, command, AttentionCommands.answer(turn, command, request));
             case OperatorCommand.BackupCommand request ->
                 onGuest(turn, command, request.guest(), (t, guest) -> BackupRequests.answer(t, guest, command));
+            case OperatorCommand.FenceRequest request ->
+                onNode(turn, command, request.node(), (t, node) -> FenceCommands.answer(t, node, command));
+            case OperatorCommand.TestWatchdog test ->
+                onNode(turn, command, test.node(), (t, node) -> WatchdogRules.answer(t, node, command));
             case OperatorCommand.DeclareGuest declare -> { }
             case OperatorCommand.ConfirmOff confirmed -> { }
             case OperatorCommand.DrainNode drain -> onNode(turn, command, drain.node(), NodeCommands::drain);

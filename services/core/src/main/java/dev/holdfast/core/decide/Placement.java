@@ -10,7 +10,9 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Tombstone;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Observation;
 import java.time.Duration;
 
 /**
@@ -44,6 +46,17 @@ final class Placement implements Stage {
         Duration before = turn.state().clock().now();
         Alerting.run(turn);
         BackupRules.run(turn, before);
+        keepTime(turn);
+        WatchdogRules.run(turn);
+        RoleRules.run(turn);
+    }
+
+    /** Alerts and backups move the clock while they are on. */
+    private static void keepTime(Turn turn) {
+        ClusterState state = turn.state();
+        if (turn.input().heartbeatLog() && state.hasNodeTimers() && state.attention().isIdle() && !state.hasBackups()) {
+            turn.observe(Observation::alertClock);
+        }
     }
 
     /** Topics are read side by side: what was written after the first settings may be read before them. */

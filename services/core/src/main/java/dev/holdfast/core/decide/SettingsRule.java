@@ -25,7 +25,8 @@ public final class SettingsRule {
     /** The settings that follow unsigned ones, once every node signs with its key. */
     public static ClusterSettings firstSigned(ClusterSettings open, Map<String, String> keys, String who) {
         return new ClusterSettings(open.version() + 1, open.clusterId(), open.heartbeatTopicId(), open.voters(), open.nonVoters(),
-                open.timing(), open.coldStartWait(), open.suspectRounds(), keys, who, BEGIN_SIGNING, open.addresses());
+                open.timing(), open.coldStartWait(), open.suspectRounds(), keys, who, BEGIN_SIGNING, open.addresses(),
+                open.fencing(), open.gap());
     }
 
     /** Why these settings do not come into force; null if they do. */

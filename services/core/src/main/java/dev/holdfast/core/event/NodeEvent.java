@@ -8,7 +8,11 @@ import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
 
 /** A decision about a node. */
-public sealed interface NodeEvent extends Event {
+public sealed interface NodeEvent extends Event
+        permits NodeEvent.NodeJoined, NodeEvent.NodeLapsed, NodeEvent.NodeSuspected, NodeEvent.ImpersonationRejected,
+                NodeEvent.SuspicionCleared, NodeEvent.NodeFenced, NodeEvent.NodeDraining, NodeEvent.MaintenanceBegun,
+                NodeEvent.MaintenanceEnded, NodeEvent.NodeShuttingDown, NodeEvent.PoolChanged, NodeEvent.NodeReplaced,
+                NodeEvent.BeatRefused, FenceEvent, RoleEvent, WatchdogEvent {
 
     String node();
 

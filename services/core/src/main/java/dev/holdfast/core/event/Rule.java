@@ -16,7 +16,7 @@ public enum Rule {
     R10_FREEZE,
     /** A volume changes hands only for (guest, epoch, incarnation). */
     R11_PROMOTION,
-    /** Power confirmed off by a person. */
+    /** Power confirmed off by a person, or read off by a fence agent. */
     POWER_OFF,
     /** K witnesses sent several beats on a moving log while a node sent none. */
     SUSPECT,
@@ -43,5 +43,13 @@ public enum Rule {
     /** One live node sends each message; another is named if it fails or does not report. */
     ALERT,
     /** A node that holds a replica and does not run the guest backs it up; backups are proven. */
-    BACKUP
+    BACKUP,
+    /** Only the log orders a cut of power, and only by a tested level: F2 to F11. */
+    POWER_FENCING,
+    /** The leading roles leave the busiest node. */
+    ROLES,
+    /** A watchdog device must reset its machine in time. */
+    WATCHDOG,
+    /** A longer gap of the log raises the lease of profile quick. */
+    LOG_GAP
 }

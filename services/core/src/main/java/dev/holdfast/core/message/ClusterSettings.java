@@ -1,6 +1,8 @@
 package dev.holdfast.core.message;
 
+import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
 import java.time.Duration;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
  * @param nodeKeys public keys by node, with which its beats and reports are verified: Ed25519, X.509 encoding, base64. Empty
  *     in a cluster whose records are not signed; otherwise what a node without a key says counts for nothing
  * @param addresses IPv4 address of each node whose address was changed, by node
+ * @param fencing how the power of each node is cut; null if nodes are fenced by silence only
+ * @param gap the measured gap of this cluster's log; null if it was not measured
  */
 public record ClusterSettings(
         long version,
@@ -39,7 +43,9 @@ public record ClusterSettings(
         Map<String, String> nodeKeys,
         String who,
         String why,
-        Map<String, String> addresses)
+        Map<String, String> addresses,
+        FencingSettings fencing,
+        MeasuredGap gap)
         implements Message {
 
     public static final Duration COLD_START_WAIT = Duration.ofSeconds(180);
@@ -81,6 +87,15 @@ public record ClusterSettings(
         }
     }
 
+    /** Those of a cluster without power fencing and without a measured gap. */
+    public ClusterSettings(
+            long version, String clusterId, String heartbeatTopicId, List<String> voters, List<NonVoter> nonVoters, Timing timing,
+            Duration coldStartWait, int suspectRounds, Map<String, String> nodeKeys, String who, String why,
+            Map<String, String> addresses) {
+        this(version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
+                null, null);
+    }
+
     /** Those of a cluster in which no address was changed. */
     public ClusterSettings(
             long version, String clusterId, String heartbeatTopicId, List<String> voters, List<NonVoter> nonVoters, Timing timing,
@@ -119,16 +134,34 @@ public record ClusterSettings(
     public ClusterSettings next(long base, Timing other, String by, String reason) {
         return new ClusterSettings(
                 base + 1, clusterId, heartbeatTopicId, voters, nonVoters, other, coldStartWait, suspectRounds, nodeKeys, by,
-                reason, addresses);
+                reason, addresses, fencing, gap);
     }
 
     /** What somebody asks for who has looked at this: all as it is, but for the nodes that do not vote. */
     public ClusterSettings next(List<NonVoter> others, String by, String reason) {
         Map<String, String> kept = new TreeMap<>(addresses);
-        kept.keySet().removeIf(node -> !voters.contains(node) && others.stream().noneMatch(other -> other.name().equals(node)));
+        kept.keySet().removeIf(node -> !voters.contains(node) && !isAmong(others, node));
         return new ClusterSettings(
                 version + 1, clusterId, heartbeatTopicId, voters, others, timing, coldStartWait, suspectRounds, nodeKeys, by,
-                reason, kept);
+                reason, kept, fencing == null ? null : fencing.withOnly(node -> voters.contains(node) || isAmong(others, node)), gap);
+    }
+
+    private static boolean isAmong(List<NonVoter> others, String node) {
+        return others.stream().anyMatch(other -> other.name().equals(node));
+    }
+
+    /** The next version, with other power fencing; null turns it off. */
+    public ClusterSettings nextWithFencing(FencingSettings other, String by, String reason) {
+        return new ClusterSettings(
+                version + 1, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, by, reason,
+                addresses, other, gap);
+    }
+
+    /** These with another measured gap. */
+    public ClusterSettings withGap(MeasuredGap other) {
+        return new ClusterSettings(
+                version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why,
+                addresses, fencing, other);
     }
 
     /** The next version, in which one node has another address. */
@@ -137,7 +170,8 @@ public record ClusterSettings(
         changed.put(node, address);
         List<NonVoter> others = nonVoters.stream().map(each -> each.name().equals(node) ? each.at(address) : each).toList();
         return new ClusterSettings(
-                version + 1, clusterId, heartbeatTopicId, voters, others, timing, coldStartWait, suspectRounds, nodeKeys, by, reason, changed);
+                version + 1, clusterId, heartbeatTopicId, voters, others, timing, coldStartWait, suspectRounds, nodeKeys, by, reason, changed,
+                fencing, gap);
     }
 
     /** These with the public key of one node, old or new, in the place of any it had. */
@@ -145,13 +179,15 @@ public record ClusterSettings(
         Map<String, String> keys = new TreeMap<>(nodeKeys);
         keys.put(node, key);
         return new ClusterSettings(
-                version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, keys, who, why, addresses);
+                version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, keys, who, why, addresses,
+                fencing, gap);
     }
 
     /** These with another timing, as if they had always had it. */
     public ClusterSettings with(Timing other) {
         return new ClusterSettings(
-                version, clusterId, heartbeatTopicId, voters, nonVoters, other, coldStartWait, suspectRounds, nodeKeys, who, why, addresses);
+                version, clusterId, heartbeatTopicId, voters, nonVoters, other, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
+                fencing, gap);
     }
 
     @Override
@@ -161,6 +197,7 @@ public record ClusterSettings(
                 + (nonVoters.isEmpty() ? "" : ", other nodes "
                         + nonVoters.stream().map(NonVoter::name).collect(Collectors.joining(", ")))
                 + addresses.entrySet().stream().map(node -> ", " + node.getKey() + " at " + node.getValue()).collect(Collectors.joining())
+                + (fencing == null ? "" : ", power fencing")
                 + (nodeKeys.isEmpty() ? "" : ", signed")
                 + (why.isBlank() ? "" : " (" + why + ")");
     }

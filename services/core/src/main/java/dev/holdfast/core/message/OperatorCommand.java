@@ -230,6 +230,46 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     /** A person confirms that the node is powered off: its guests cannot run. */
     public record ConfirmOff(String node) implements NodeRequest {}
 
+    /** What is asked about the power of a node. */
+    public sealed interface FenceRequest extends NodeRequest {}
+
+    /**
+     * Moves the guests off the node, cuts its power by one level, sees it fall silent and switches it on again.
+     *
+     * @param node name of the node
+     * @param level name of the level; null for its first
+     */
+    public record TestFencing(String node, String level) implements FenceRequest {}
+
+    /**
+     * Has another node cut the power of this one. It stays off until RestorePower.
+     *
+     * @param node name of the node
+     * @param withGuests true to cut it although guests may run there
+     */
+    public record CutPower(String node, boolean withGuests) implements FenceRequest {}
+
+    /**
+     * Has another node switch this one on.
+     *
+     * @param node name of the node
+     */
+    public record RestorePower(String node) implements FenceRequest {}
+
+    /**
+     * Has every live node read the levels of this node now. It switches nothing.
+     *
+     * @param node name of the node
+     */
+    public record CheckFencing(String node) implements FenceRequest {}
+
+    /**
+     * Has the node, which must run no guest, stop feeding its watchdog device. The device must reset it in time.
+     *
+     * @param node name of the node
+     */
+    public record TestWatchdog(String node) implements NodeRequest {}
+
     /** What is asked about claims and alerts. It changes nothing of what runs where. */
     public sealed interface AttentionRequest extends Request {
 

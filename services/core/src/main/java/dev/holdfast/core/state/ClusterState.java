@@ -88,9 +88,19 @@ public record ClusterState(
         return false;
     }
 
+    /** Whether rules about the power, the roles or the watchdog of a node read the clock. Once true, it stays so. */
+    public boolean hasNodeTimers() {
+        for (NodeState node : nodes.values()) {
+            if (node.fencing() != null || node.roles() != null || node.watchdog() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The clock begins anew when nothing needs it: one that has stood would count the whole pause at its next step. */
     ClusterState withoutIdleClock() {
-        return attention.isIdle() && !hasBackups() ? withClock(AlertClock.ZERO) : this;
+        return attention.isIdle() && !hasBackups() && !hasNodeTimers() ? withClock(AlertClock.ZERO) : this;
     }
 
     /** Newest offset of the heartbeat log consumed; -1 for none. */

@@ -3,8 +3,11 @@ package dev.holdfast.core.state;
 import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.RoleEvent;
+import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.NonVoter;
@@ -96,6 +99,9 @@ public final class Fold {
                     .withNode(node.withReplaced(new Replaced(replaced.machine(), replaced.boot())));
             case NodeEvent.BeatRefused refused -> state.withNode(node.withRefused(refused.incarnation()));
             case NodeEvent.ImpersonationRejected rejected -> state;
+            case FenceEvent power -> FenceFold.apply(state, power);
+            case RoleEvent role -> RoleFold.apply(state, role);
+            case WatchdogEvent watchdog -> WatchdogFold.apply(state, watchdog);
         };
     }
 

@@ -1,11 +1,14 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.guard.WatchdogState;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.roles.RoleState;
 import java.time.Duration;
 import java.util.Map;
 
@@ -33,6 +36,9 @@ final class NodeEdit {
     Map<String, Base> bases;
     Incarnation refused;
     Replaced replaced;
+    NodeFencing fencing;
+    RoleState roles;
+    WatchdogState watchdog;
 
     NodeEdit(NodeState node) {
         name = node.name();
@@ -56,6 +62,9 @@ final class NodeEdit {
         bases = node.bases();
         refused = node.refused();
         replaced = node.replaced();
+        fencing = node.fencing();
+        roles = node.roles();
+        watchdog = node.watchdog();
     }
 
     /** What every accepted beat says of its node. */
@@ -75,6 +84,6 @@ final class NodeEdit {
         return new NodeState(
                 name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq,
                 firstSeq, sentAt, silence, guardKind, settingsVersion, running, pool, host, bases,
-                refused, replaced);
+                refused, replaced, fencing, roles, watchdog);
     }
 }

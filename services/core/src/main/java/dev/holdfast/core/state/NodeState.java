@@ -1,5 +1,7 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.guard.WatchdogState;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.Incarnation;
@@ -8,6 +10,7 @@ import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.roles.RoleState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,9 @@ import java.util.function.Consumer;
  * @param bases per other voter where its testimony about the silence since the last beat begins
  * @param refused incarnation of the last beat in this node's name that was refused; null for none
  * @param replaced which machine it is since its machine was replaced last; null if it never was
+ * @param fencing what is known about its power; null if power fencing was never set for it
+ * @param roles its leading roles; null if its heartbeats never named them
+ * @param watchdog tests of its watchdog device; null if there was none
  */
 public record NodeState(
         String name,
@@ -58,7 +64,10 @@ public record NodeState(
         MachineHost host,
         Map<String, Base> bases,
         Incarnation refused,
-        Replaced replaced) {
+        Replaced replaced,
+        NodeFencing fencing,
+        RoleState roles,
+        WatchdogState watchdog) {
 
     /** So many beats of an incarnation may pass before it has looked at its pool; one that names none then has none. */
     public static final int BEATS_UNTIL_LOOKED = 60;
@@ -66,6 +75,16 @@ public record NodeState(
     public NodeState {
         running = Sorted.map(running);
         bases = Sorted.map(bases);
+    }
+
+    /** One of whose power, roles and watchdog nothing is known. */
+    public NodeState(
+            String name, Incarnation incarnation, String bootId, Liveness liveness, boolean draining, boolean maintenance,
+            ShutdownPolicy shutdown, PoolVerdict poolVerdict, long lastOffset, long lastSeq, long firstSeq, Duration sentAt,
+            Duration silence, String guardKind, long settingsVersion, Map<String, Long> running, PoolHealth pool, MachineHost host,
+            Map<String, Base> bases, Incarnation refused, Replaced replaced) {
+        this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
+                sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, null, null, null);
     }
 
     /** One of which nothing is known that is for virtual machines. */
@@ -208,6 +227,18 @@ public record NodeState(
             edit.host = null;
             edit.poolVerdict = null;
         });
+    }
+
+    public NodeState withFencing(NodeFencing next) {
+        return edit(edit -> edit.fencing = next);
+    }
+
+    public NodeState withRoles(RoleState next) {
+        return edit(edit -> edit.roles = next);
+    }
+
+    public NodeState withWatchdog(WatchdogState next) {
+        return edit(edit -> edit.watchdog = next);
     }
 
     NodeState withBases(Map<String, Base> next) {
