@@ -1,0 +1,71 @@
+package dev.holdfast.core.fence;
+
+import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.event.FenceEvent.PowerOrder;
+import dev.holdfast.core.node.Incarnation;
+
+/** Whether a node carries out an order about the power of another (F3). It asks again before each run of an agent. */
+public final class CutRule {
+
+    private CutRule() {}
+
+    /**
+     * What the node that read the order knows.
+     *
+     * @param node its name
+     * @param incarnation its present incarnation; null between two
+     * @param leaseHeld whether it holds its lease
+     * @param closed number of the newest order about the victim that it has finished or seen closed; 0 if none
+     * @param victim incarnation of the victim's newest heartbeat that it has read; null if none
+     * @param victimOffset offset of that heartbeat; -1 if none
+     */
+    public record Facts(
+            String node,
+            Incarnation incarnation,
+            boolean leaseHeld,
+            long closed,
+            Incarnation victim,
+            long victimOffset) {}
+
+    /** Go on, or why not. */
+    public enum Verdict {
+        CARRY_OUT("the order stands"),
+        NOT_ASKED("the order is for another node or incarnation"),
+        CLOSED("the order is closed"),
+        NO_LEASE("the node that was to switch holds no lease"),
+        VICTIM_BEATS("the node sent a heartbeat after the order");
+
+        private final String reason;
+
+        Verdict(String reason) {
+            this.reason = reason;
+        }
+
+        public String reason() {
+            return reason;
+        }
+    }
+
+    public static Verdict judge(PowerOrder order, Facts facts) {
+        if (!order.by().equals(facts.node())
+                || facts.incarnation() == null
+                || !facts.incarnation().equals(order.byIncarnation())) {
+            return Verdict.NOT_ASKED;
+        }
+        if (order.order() <= facts.closed()) {
+            return Verdict.CLOSED;
+        }
+        if (!facts.leaseHeld()) {
+            return Verdict.NO_LEASE;
+        }
+        return order instanceof FenceNode cut && beats(cut, facts) ? Verdict.VICTIM_BEATS : Verdict.CARRY_OUT;
+    }
+
+    /** A test and a cut by hand are about a node that beats: only a newer incarnation stops them. */
+    private static boolean beats(FenceNode cut, Facts facts) {
+        if (facts.victim() == null || facts.victimOffset() <= cut.lastOffset()) {
+            return false;
+        }
+        return cut.purpose() == CutPurpose.FAILURE || facts.victim().isNewerThan(cut.incarnation());
+    }
+}
