@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -40,25 +41,29 @@ public final class BeatLog implements AutoCloseable {
     private final RecordDecoder decoder;
     private final WitnessClock clock;
     private final SeenBeats seen;
+    private final ObjLongConsumer<Heartbeat> heard;
     private final ReadingLoop loop;
     private KnownBeat newestOwn;
 
     /** Whose beats are noted, and how it is known that they are theirs; empty if they are not signed. */
     private record Watched(Set<String> nodes, Optional<RecordVerifier> verifier) {}
 
+    /** @param heard told of every heartbeat and its offset, also of this node's own; must not block */
     public BeatLog(
             String node,
             ClusterSettings settings,
             Consumer<byte[], byte[]> consumer,
             RecordDecoder decoder,
             WitnessClock clock,
-            SeenBeats seen) {
+            SeenBeats seen,
+            ObjLongConsumer<Heartbeat> heard) {
         this.node = node;
         watch(settings);
         this.consumer = consumer;
         this.decoder = decoder;
         this.clock = clock;
         this.seen = seen;
+        this.heard = heard;
         this.loop = new ReadingLoop("beats-read", consumer, POLL, this::readOn);
     }
 
@@ -136,10 +141,13 @@ public final class BeatLog implements AutoCloseable {
     private void note(ConsumerRecord<byte[], byte[]> record, Duration seenAt) {
         if (decoder.decode(record) instanceof Received.Message message
                 && message.body() instanceof Heartbeat beat
-                && !beat.node().equals(node)
-                && watched.nodes().contains(beat.node())
-                && isOf(beat.node(), record)) {
-            seen.read(beat, record.offset(), seenAt);
+                && watched.nodes().contains(beat.node())) {
+            if (beat.node().equals(node)) {
+                heard.accept(beat, record.offset());
+            } else if (isOf(beat.node(), record)) {
+                seen.read(beat, record.offset(), seenAt);
+                heard.accept(beat, record.offset());
+            }
         }
     }
 

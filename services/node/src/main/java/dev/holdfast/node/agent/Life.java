@@ -73,7 +73,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         this.beats = around.clients().beats(settings.timing().lease());
         this.beatLog = new BeatLog(
                 around.facts().node(), settings, around.clients().reader("beats"), around.decoder(),
-                around.witnessClock(), seen);
+                around.witnessClock(), seen, around.heard());
     }
 
     /**

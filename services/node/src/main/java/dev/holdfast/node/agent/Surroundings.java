@@ -1,6 +1,7 @@
 package dev.holdfast.node.agent;
 
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.guard.clock.ClockReading;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
  * @param host what this node has for virtual machines, for its beats; null while that is not known, and answered as the pool
  * @param hangingDisk the folder of volumes whose disk hangs; answered as the pool is
  * @param acks told how long the log took to acknowledge each beat; must not block
+ * @param heard told of each heartbeat that is read, with its offset; must not block
  */
 public record Surroundings(
         AgentFacts facts,
@@ -39,7 +42,8 @@ public record Surroundings(
         Supplier<PoolHealth> pool,
         Supplier<MachineHost> host,
         Supplier<Optional<Path>> hangingDisk,
-        Consumer<Duration> acks) {
+        Consumer<Duration> acks,
+        ObjLongConsumer<Heartbeat> heard) {
 
     /** The encoder of one service of this node. */
     RecordEncoder encoder(String service) {

@@ -107,6 +107,7 @@ final class Metrics implements AutoCloseable {
         if (sources.beats()) {
             own();
             cluster();
+            fencing();
             backups(now);
             pool(now);
             logDisk();
@@ -173,6 +174,16 @@ final class Metrics implements AutoCloseable {
         gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
         gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner and not in error.", wanted);
         gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
+    }
+
+    private void fencing() {
+        Map<Tags, Double> silences = new HashMap<>();
+        Map<String, Duration> longest = tally.silences().all();
+        sources.nodes().stream()
+                .map(NodeState::name)
+                .filter(longest::containsKey)
+                .forEach(name -> silences.put(Tags.of("node", name), seconds(longest.get(name))));
+        gauge("holdfast_silence_max_seconds", "Longest silence on a moving log that the node came back from, in the last 24 h.", silences);
     }
 
     private void backups(Instant now) {

@@ -232,7 +232,8 @@ final class NodeBeans {
             Tally tally) {
         Agent agent = new Agent(new Surroundings(
                 facts, clients, decoder, encoders.byService(), leaseClock, witnessClock, clockOrigin,
-                new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged));
+                new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
+                tally.silences()::read));
         host.onCarrierLoss(agent::beatEarly);
         return agent;
     }

@@ -3,6 +3,7 @@ package dev.holdfast.node.service;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.health.LongestSilences;
 import dev.holdfast.core.message.Lapsed;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,6 +45,7 @@ final class Tally {
     private final MeterRegistry registry;
     private final Timer acks;
     private final Counter decisions;
+    private final LongestSilences silences = new LongestSilences(() -> Duration.ofNanos(System.nanoTime()));
 
     Tally(MeterRegistry registry, String node) {
         this.registry = registry;
@@ -64,6 +66,10 @@ final class Tally {
     /** A beat was acknowledged so long after it was sent. */
     void acknowledged(Duration took) {
         acks.record(took);
+    }
+
+    LongestSilences silences() {
+        return silences;
     }
 
     /** That was decided. */

@@ -45,7 +45,8 @@ final class TestNode {
                 () -> null,
                 () -> null,
                 Optional::empty,
-                took -> {});
+                took -> {},
+                (beat, offset) -> {});
     }
 
     static ClusterSettings settings(long version, String cluster, String topicId, Timing timing) {
