@@ -1,9 +1,11 @@
 package dev.holdfast.core.event;
 
 import dev.holdfast.core.fence.CutPurpose;
+import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.fence.LevelProof;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** A decision about the power of a node. */
@@ -32,7 +34,9 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param levels names of the levels to use, in this order
      * @param purpose why the power is cut
      */
-    record FenceNode(String node, Incarnation incarnation, String reason, long order, String by, Incarnation byIncarnation, long lastOffset, List<String> levels, CutPurpose purpose) implements PowerOrder {
+    record FenceNode(
+            String node, Incarnation incarnation, String reason, long order, String by, Incarnation byIncarnation,
+            long lastOffset, List<String> levels, CutPurpose purpose) implements PowerOrder {
 
         public FenceNode {
             levels = List.copyOf(levels);
@@ -54,7 +58,9 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param levels names of the levels to switch on
      * @param reason why, for people
      */
-    record PowerOnNode(String node, long order, String by, Incarnation byIncarnation, List<String> levels, String reason) implements PowerOrder {
+    record PowerOnNode(
+            String node, long order, String by, Incarnation byIncarnation, List<String> levels,
+            String reason) implements PowerOrder {
 
         public PowerOnNode {
             levels = List.copyOf(levels);
@@ -130,6 +136,39 @@ public sealed interface FenceEvent extends NodeEvent {
     }
 
     /**
+     * The node is to be switched on as soon as no agent can cut it any more (F11).
+     *
+     * @param node the node whose power it is about
+     * @param levels names of the levels to switch on
+     * @param reason why
+     */
+    record PowerOnWanted(String node, List<String> levels, String reason) implements FenceEvent {
+
+        public PowerOnWanted {
+            levels = List.copyOf(levels);
+        }
+
+        @Override
+        public String summary() {
+            return node + " is to be switched on: " + reason;
+        }
+    }
+
+    /**
+     * The node is not switched on again until a person asks for it.
+     *
+     * @param node the node whose power it is about
+     * @param reason why
+     */
+    record PowerLeftOff(String node, String reason) implements FenceEvent {
+
+        @Override
+        public String summary() {
+            return node + " is not switched on again: " + reason;
+        }
+    }
+
+    /**
      * A level is tested, or not any more (F10).
      *
      * @param node the node whose power it is about
@@ -137,12 +176,28 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param digest digest of its settings
      * @param proof how it is known to cut this node
      * @param reason why
+     * @param needsTest true if only a test makes it trusted again
      */
-    record FenceLevelJudged(String node, String level, String digest, LevelProof proof, String reason) implements FenceEvent {
+    record FenceLevelJudged(
+            String node, String level, String digest, LevelProof proof, String reason, boolean needsTest) implements FenceEvent {
 
         @Override
         public String summary() {
             return level + " of " + node + (proof == LevelProof.NONE ? " is not used: " : " is tested: ") + reason;
+        }
+    }
+
+    /**
+     * No node has read the power as on for 24 hours. The level is not used until one does (F10).
+     *
+     * @param node the node whose power it is about
+     * @param level name of the level
+     */
+    record FenceLevelStale(String node, String level) implements FenceEvent {
+
+        @Override
+        public String summary() {
+            return level + " of " + node + " is not used: no node has read its power as on for 24 h";
         }
     }
 
@@ -152,12 +207,30 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param node the node whose power it is about
      * @param commandId id of the command that asked for it
      * @param level name of the level
+     * @param at the wall clock of that command
      */
-    record FenceTestBegun(String node, String commandId, String level) implements FenceEvent {
+    record FenceTestBegun(String node, String commandId, String level, Instant at) implements FenceEvent {
 
         @Override
         public String summary() {
             return "test of " + level + " of " + node + " begins";
+        }
+    }
+
+    /**
+     * The test of a level has reached its next stage.
+     *
+     * @param node the node whose power it is about
+     * @param commandId id of the command that asked for it
+     * @param stage the stage that begins
+     * @param news what was seen, for people
+     * @param failed true if that is why the test fails, once the power is on again
+     */
+    record FenceTestAdvanced(String node, String commandId, FenceTestStage stage, String news, boolean failed) implements FenceEvent {
+
+        @Override
+        public String summary() {
+            return "test of " + node + ": " + news;
         }
     }
 

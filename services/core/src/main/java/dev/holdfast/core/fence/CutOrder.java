@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An open order to cut the power of a node (F2).
+ * An order to cut the power of a node (F2).
  *
  * @param number sequence of the decision that gave it
  * @param purpose why it was given
@@ -14,8 +14,11 @@ import java.util.List;
  * @param byIncarnation the incarnation of that node
  * @param levels names of the levels to use
  * @param orderedAt log time at which it was given
+ * @param lastOffset offset of the newest heartbeat of the victim at that time
  */
-public record CutOrder(long number, CutPurpose purpose, Incarnation incarnation, String by, Incarnation byIncarnation, List<String> levels, Duration orderedAt) {
+public record CutOrder(
+        long number, CutPurpose purpose, Incarnation incarnation, String by, Incarnation byIncarnation, List<String> levels,
+        Duration orderedAt, long lastOffset) {
 
     public CutOrder {
         levels = List.copyOf(levels);

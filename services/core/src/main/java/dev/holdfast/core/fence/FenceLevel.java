@@ -19,12 +19,19 @@ import java.util.Map;
  * @param outlets outlets that are each switched and read in a run of their own; empty if the device has none
  * @param timeout time limit of one run of the agent
  */
-public record FenceLevel(String name, String agent, Map<String, String> options, Map<String, String> secrets, List<String> outlets, Duration timeout) {
+public record FenceLevel(
+        String name, String agent, Map<String, String> options, Map<String, String> secrets, List<String> outlets,
+        Duration timeout) {
 
     public FenceLevel {
         options = Sorted.map(options);
         secrets = Sorted.map(secrets);
         outlets = List.copyOf(outlets);
+    }
+
+    /** The longest that a cut by this level may take: "status", "off" and "status" of each outlet, one after the other. */
+    public Duration longestCut() {
+        return timeout.multipliedBy(3L * Math.max(1, outlets.size()));
     }
 
     /** SHA-256, in hexadecimal digits, of all that decides which machine is switched: agent, options and outlets. */

@@ -1,9 +1,11 @@
 package dev.holdfast.core.fence;
 
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -26,6 +28,22 @@ public record FencingSettings(Duration patience, Duration powerOnAfter, String r
         Map<String, List<FenceLevel>> kept = new TreeMap<>(nodes);
         kept.keySet().removeIf(isNode.negate());
         return new FencingSettings(patience, powerOnAfter, retest, kept);
+    }
+
+    /** The patience in force under that timing. */
+    public Duration patienceFor(Timing timing) {
+        return patience != null ? patience : defaultPatience(timing);
+    }
+
+    /** 1 s for profile quick and for a lease up to that of fast; otherwise 60 % of the lease: default 6 s, careful 12 s. */
+    public static Duration defaultPatience(Timing timing) {
+        boolean hasty = timing.profile().equals("quick") || timing.lease().compareTo(Timing.FAST.lease()) <= 0;
+        return hasty ? Duration.ofSeconds(1) : Duration.ofMillis(timing.lease().toMillis() * 3 / 5);
+    }
+
+    /** The level of that node with that name. */
+    public Optional<FenceLevel> level(String node, String name) {
+        return levelsOf(node).stream().filter(level -> level.name().equals(name)).findFirst();
     }
 
     /** The levels of that node; empty if it has none. */
