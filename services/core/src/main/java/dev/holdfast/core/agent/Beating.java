@@ -6,6 +6,7 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.roles.NodeRoles;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,8 @@ public final class Beating {
     private final Supplier<PoolHealth> pool;
     private final HostNews host;
     private final AtomicReference<Acked> acked = new AtomicReference<>(new Acked(0, -1));
+    private volatile String guardKind;
+    private volatile Supplier<NodeRoles> roles = () -> null;
     private long seq;
     private Duration clocksApart;
 
@@ -93,6 +96,7 @@ public final class Beating {
             Supplier<PoolHealth> pool,
             Supplier<MachineHost> host) {
         this.pulse = pulse;
+        this.guardKind = pulse.guardKind();
         this.pace = new Pace(pulse.settingsVersion(), timing);
         this.lease = lease;
         this.clocks = clocks;
@@ -106,6 +110,16 @@ public final class Beating {
     /** Newer settings are in force. They are taken on with one of the next beats, without anything being stopped. */
     public void offer(long version, Timing timing) {
         pace.offer(version, timing);
+    }
+
+    /** From the next beat on, beats name that as their guard. */
+    public void nameGuard(String kind) {
+        guardKind = kind;
+    }
+
+    /** From the next beat on, beats name the leading roles. They are asked for as the pool is; null if they are not known. */
+    public void nameRoles(Supplier<NodeRoles> held) {
+        roles = held;
     }
 
     /** What its beats name now. */
@@ -134,8 +148,8 @@ public final class Beating {
         seq++;
         Heartbeat beat = new Heartbeat(
                 pulse.node(), pulse.topicId(), pulse.incarnation(), pulse.bootId(), seq, quoted, last.seq(),
-                last.offset(), witnessSentAt, named.timing().lease(), named.timing().wd(), pulse.guardKind(),
-                named.version(), guests, pool.get(), host.in(seq));
+                last.offset(), witnessSentAt, named.timing().lease(), named.timing().wd(), guardKind,
+                named.version(), guests, pool.get(), host.in(seq), roles.get());
         lease.sent(leaseSentAt, beat.lease());
         return new Beat.Send(beat, leaseSentAt);
     }

@@ -3,6 +3,7 @@ package dev.holdfast.core.message;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Map;
  * @param pool what the node found when it last looked at the pool of its volumes; null if it has none, as one that
  *     keeps volumes in directories, or has not looked yet
  * @param host what the node has for virtual machines, when that is news; null: as it was said before
+ * @param roles the leading roles of a voter; null if it does not know them
  */
 public record Heartbeat(
         String node,
@@ -43,12 +45,22 @@ public record Heartbeat(
         long settingsVersion,
         Map<String, Long> running,
         PoolHealth pool,
-        MachineHost host)
+        MachineHost host,
+        NodeRoles roles)
         implements NodeMessage {
 
     public Heartbeat {
         seen = Sorted.map(seen);
         running = Sorted.map(running);
+    }
+
+    /** One that names no roles. */
+    public Heartbeat(
+            String node, String topicId, Incarnation incarnation, String bootId, long seq, Map<String, Seen> seen, long ackedSeq,
+            long ackedOffset, Duration sentAt, Duration lease, Duration wd, String guardKind, long settingsVersion,
+            Map<String, Long> running, PoolHealth pool, MachineHost host) {
+        this(node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, lease, wd, guardKind, settingsVersion,
+                running, pool, host, null);
     }
 
     /** One that says nothing new of what the node has for virtual machines. */
@@ -75,7 +87,7 @@ public record Heartbeat(
     public Heartbeat with(Duration otherLease, Duration otherWd) {
         return new Heartbeat(
                 node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, otherLease, otherWd, guardKind,
-                settingsVersion, running, pool, host);
+                settingsVersion, running, pool, host, roles);
     }
 
     /** How long something of its node may run after it, unless a later one reached the log. */

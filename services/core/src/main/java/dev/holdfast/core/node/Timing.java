@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * A timing profile of the lease protocol.
  *
- * @param profile name of the profile; {@code fast}, {@code default}, {@code careful}, or a name of one's own
+ * @param profile name of the profile; {@code fast}, {@code default}, {@code careful}, {@code quick}, or a name of one's own
  * @param beat interval between two heartbeats of a node
  * @param lease how long an acknowledged heartbeat entitles its node to run guests, from its sending
  * @param wd watchdog timeout: guests are dead at the latest this long after the guard was last fed
@@ -20,6 +20,9 @@ public record Timing(
     public static final Timing FAST = ofMillis("fast", 500, 7_000, 3_000, 500, 1_000);
     public static final Timing DEFAULT = ofMillis("default", 500, 10_000, 5_000, 1_000, 2_000);
     public static final Timing CAREFUL = ofMillis("careful", 1_000, 20_000, 10_000, 1_000, 5_000);
+
+    /** While the gap of the cluster's log is not measured. {@link TimingRule#leaseFor} gives the lease for one that is. */
+    public static final Timing QUICK = ofMillis("quick", 500, 6_000, 1_500, 250, 500);
 
     /** What Kafka takes to go on without a broker that led everything; measured, see docs/benchmarks.md. */
     private static final Duration LOG_FAILOVER = Duration.ofSeconds(4);
@@ -40,6 +43,16 @@ public record Timing(
                         + ", so that a lost beat does not keep the guard from being fed");
     }
 
+    /** Whether its lease may follow from the measured gap of the log. */
+    public boolean isQuick() {
+        return QUICK.profile.equals(profile);
+    }
+
+    /** The same with another lease. */
+    public Timing withLease(Duration other) {
+        return new Timing(profile, beat, other, wd, feed, margin, rho);
+    }
+
     /** What one acknowledged beat is worth, from its sending to the death of the last guest. */
     public Duration leaseAndWd() {
         return lease.plus(wd);
@@ -58,7 +71,7 @@ public record Timing(
 
     /**
      * How long a disk may take for a write before the log goes on without it: half of what the lease leaves beside {@link
-     * #LOG_FAILOVER}. Fast 1.5 s, default 3 s, careful 8 s.
+     * #LOG_FAILOVER}. Quick 1 s, fast 1.5 s, default 3 s, careful 8 s.
      */
     public Duration slowDisk() {
         Duration half = lease.minus(LOG_FAILOVER).dividedBy(2);
@@ -75,8 +88,9 @@ public record Timing(
             case "fast" -> FAST;
             case "default" -> DEFAULT;
             case "careful" -> CAREFUL;
+            case "quick" -> QUICK;
             default -> throw new IllegalArgumentException(
-                    "profile '" + profile + "': known profiles are fast, default, careful");
+                    "profile '" + profile + "': known profiles are fast, default, careful, quick");
         };
     }
 

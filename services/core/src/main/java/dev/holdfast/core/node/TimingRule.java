@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -51,8 +52,13 @@ public final class TimingRule {
 
     /** All that is not safe about it; empty if it may be run with. */
     public static List<Unsafe> unsafe(Timing timing) {
+        return unsafe(timing, null);
+    }
+
+    /** The same on a cluster whose log has that gap; null if it was not measured. */
+    public static List<Unsafe> unsafe(Timing timing, MeasuredGap measured) {
         List<Unsafe> found = new ArrayList<>();
-        checkLease(timing, found);
+        checkLease(timing, gap(timing, measured), found);
         atLeast("wd", timing.wd(), SHORTEST_WD, "a watchdog device counts whole seconds", found);
         atMost("wd", timing.wd(), LONGEST_WD, "no guard can be set to more", found);
         atLeast("margin", timing.margin(), SHORTEST_MARGIN, margin(timing), found);
@@ -67,8 +73,29 @@ public final class TimingRule {
 
     /** All of it in one line; null if nothing is unsafe. */
     public static String refusalOf(Timing timing) {
-        List<Unsafe> found = unsafe(timing);
+        return refusalOf(timing, null);
+    }
+
+    /** The same on a cluster whose log has that gap; null if it was not measured. */
+    public static String refusalOf(Timing timing, MeasuredGap measured) {
+        List<Unsafe> found = unsafe(timing, measured);
         return found.isEmpty() ? null : String.join("; ", found.stream().map(Unsafe::toString).toList());
+    }
+
+    /** The same for a timing that is only tried on the past: profile quick may have the lease of any gap that can be measured. */
+    public static String refusalOfSupposed(Timing timing) {
+        return refusalOf(timing, new MeasuredGap(MeasuredGap.ENOUGH, Duration.ZERO));
+    }
+
+    /** The gap that a lease must outlast. Only profile quick goes by a measurement. */
+    public static Duration gap(Timing timing, MeasuredGap measured) {
+        return measured != null && timing.isQuick() ? measured.counted() : KAFKA_GAP;
+    }
+
+    /** The shortest safe lease for the other values of that timing. */
+    public static Duration leaseFor(Timing timing, MeasuredGap measured) {
+        Duration gap = gap(timing, measured);
+        return Collections.max(List.of(survived(gap), fed(timing, gap)));
     }
 
     /** What witnesses must have lived until a silent node counts as fenced, by the worst clocks tolerated. */
@@ -76,16 +103,23 @@ public final class TimingRule {
         return ceiling(timing.silenceUntilFenced().toNanos() * (1 + timing.rho()) / (1 - timing.rho()));
     }
 
-    private static void checkLease(Timing timing, List<Unsafe> found) {
-        Duration survived = KAFKA_GAP.multipliedBy(3).dividedBy(2);
-        Duration spent = timing.beat().plus(timing.feed()).plus(KAFKA_GAP);
-        Duration fed = ceiling(spent.toNanos() / (1 - timing.rho()));
+    private static Duration survived(Duration gap) {
+        return ceiling(gap.toNanos() * 1.5);
+    }
+
+    private static Duration fed(Timing timing, Duration gap) {
+        return ceiling(timing.beat().plus(timing.feed()).plus(gap).toNanos() / (1 - timing.rho()));
+    }
+
+    private static void checkLease(Timing timing, Duration gap, List<Unsafe> found) {
+        Duration survived = survived(gap);
+        Duration fed = fed(timing, gap);
         if (survived.compareTo(fed) >= 0) {
             atLeast("lease", timing.lease(), survived,
-                    "1.5 x " + text(KAFKA_GAP) + ", the longest failover of Kafka, which no lease may be lost by", found);
+                    "1.5 x " + text(gap) + ", the longest failover of Kafka, which no lease may be lost by", found);
         } else {
             atLeast("lease", timing.lease(), fed,
-                    "(beat " + text(timing.beat()) + " + feed " + text(timing.feed()) + " + " + text(KAFKA_GAP)
+                    "(beat " + text(timing.beat()) + " + feed " + text(timing.feed()) + " + " + text(gap)
                             + ", the longest failover of Kafka) / (1 - rho " + decimal(timing.rho()) + ")", found);
         }
         atMost("lease", timing.lease(), LONGEST_LEASE, "a node is fenced after its lease at the earliest", found);

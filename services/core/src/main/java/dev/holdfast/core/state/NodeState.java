@@ -136,6 +136,9 @@ public record NodeState(
 
     /** How people closed it to guests; null if they did not. */
     public String closed() {
+        if (fencing != null && fencing.closed() != null) {
+            return fencing.closed();
+        }
         if (maintenance) {
             return "in maintenance";
         }
@@ -147,7 +150,8 @@ public record NodeState(
 
     /** Whether the guests that run on it are to move to other nodes. */
     public boolean givesGuestsAway() {
-        return draining || maintenance || shutdown == ShutdownPolicy.MIGRATE || shutdown == ShutdownPolicy.FAILOVER;
+        return draining || maintenance || shutdown == ShutdownPolicy.MIGRATE || shutdown == ShutdownPolicy.FAILOVER
+                || fencing != null && fencing.test() != null;
     }
 
     public boolean isLive() {

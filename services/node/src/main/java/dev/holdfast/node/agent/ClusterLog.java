@@ -50,7 +50,7 @@ public final class ClusterLog {
      */
     public Optional<ClusterSettings> settings() {
         return firstSettings().flatMap(initial -> inForce().or(() -> Optional.of(initial)))
-                .filter(settings -> TimingRule.refusalOf(settings.timing()) == null);
+                .filter(settings -> TimingRule.refusalOf(settings.timing(), settings.gap()) == null);
     }
 
     private Optional<ClusterSettings> inForce() {
