@@ -94,14 +94,28 @@ class ProvenPastIT {
         byte[] bytes = Files.readAllBytes(whole);
         SplittableRandom random = new SplittableRandom(7);
         Path flipped = cluster.folder().resolve("flipped.journal");
+        int refused = 0;
         for (int i = 0; i < FLIPS; i++) {
             int at = random.nextInt(bytes.length);
             int bit = random.nextInt(Byte.SIZE);
             bytes[at] ^= (byte) (1 << bit);
             Files.write(flipped, bytes);
             bytes[at] ^= (byte) (1 << bit);
-            assertThat(cluster.holdfast("audit", "--file", flipped.toString(), "-o", "json").code())
-                    .as("bit %d of byte %d of %d", bit, at, bytes.length).isNotEqualTo(ExitCode.OK);
+            if (cluster.holdfast("audit", "--file", flipped.toString(), "-o", "json").code() == ExitCode.OK) {
+                // The file is deflated: padding, or a reference to equal bytes elsewhere, can change without any entry changing.
+                assertThat(valuesOf(flipped)).as("bit %d of byte %d of %d", bit, at, bytes.length).isEqualTo(valuesOf(whole));
+            } else {
+                refused++;
+            }
+        }
+        assertThat(refused).isPositive();
+    }
+
+    private static List<String> valuesOf(Path file) throws IOException {
+        try (JournalFile exported = JournalFile.open(file)) {
+            List<String> values = new ArrayList<>();
+            exported.values().forEachRemaining(value -> values.add(new String(value, StandardCharsets.ISO_8859_1)));
+            return values;
         }
     }
 
@@ -116,12 +130,8 @@ class ProvenPastIT {
         assertThat(cluster.holdfast(ExitCode.OK, "guest", "show", guest)).contains("password: (masked)");
         assertThat(cluster.json(ExitCode.OK, "replay", "--file", file.toString()).getLast().get("mismatches").asLong()).isZero();
         cluster.holdfast(ExitCode.OK, "audit", "--file", file.toString());
-        try (JournalFile exported = JournalFile.open(file)) {
-            List<String> values = new ArrayList<>();
-            exported.values().forEachRemaining(value -> values.add(new String(value, StandardCharsets.ISO_8859_1)));
-            // User and password are both "shop", and follow each other.
-            assertThat(values).anyMatch(value -> value.contains("(masked)1")).noneMatch(value -> value.contains("\bshop\2\bshop"));
-        }
+        // User and password are both "shop", and follow each other.
+        assertThat(valuesOf(file)).anyMatch(value -> value.contains("(masked)1")).noneMatch(value -> value.contains("\bshop\2\bshop"));
     }
 
     @Test
