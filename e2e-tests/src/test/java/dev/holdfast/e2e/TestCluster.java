@@ -82,6 +82,8 @@ final class TestCluster implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration UP = Duration.ofMinutes(3);
     private static final int PORT = 9092;
+    private static final int WARNINGS_SHOWN = 5;
+    private static final int LONGEST_WARNING = 300;
 
     private final Path folder;
     private final Machines machines;
@@ -439,7 +441,24 @@ final class TestCluster implements AutoCloseable {
         boolean reached = Waiting.until(condition, within, Duration.ofMillis(250));
         isForOthers &= reached;
         log((reached ? "" : "NOT ") + what + " after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
-        assertThat(reached).as(() -> "%s within %s; last events:%n%s".formatted(what, within, lastEvents())).isTrue();
+        assertThat(reached).as(() -> "%s within %s; last events:%n%s%s".formatted(what, within, lastEvents(), whatNodesSay()))
+                .isTrue();
+    }
+
+    /** The nodes' folders are gone when somebody reads of the failure. */
+    private String whatNodesSay() {
+        StringBuilder text = new StringBuilder();
+        for (String node : machines.config().nodes()) {
+            text.append(node).append(" at /ready: ").append(Compose.answer(httpOf(node), "/ready").strip()).append('\n');
+            try (Stream<String> lines = Files.lines(machines.data().resolve(node).resolve("logs/node.log"))) {
+                List<String> warnings = lines.filter(line -> line.contains(" WARN ") || line.contains(" ERROR ")).toList();
+                warnings.stream().skip(Math.max(0, warnings.size() - WARNINGS_SHOWN))
+                        .forEach(line -> text.append("  ").append(line, 0, Math.min(line.length(), LONGEST_WARNING)).append('\n'));
+            } catch (IOException | UncheckedIOException elsewhere) {
+                text.append("  (its log cannot be read)\n");
+            }
+        }
+        return text.toString();
     }
 
     void awaitAnswering() {
@@ -589,7 +608,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     private String lastEvents() {
-        try (Timeline timeline = Timeline.fromLast(access, 40)) {
+        try (Timeline timeline = Timeline.fromLast(access, 20)) {
             StringBuilder text = new StringBuilder();
             timeline.readToEnd().forEach(one -> text.append(one.at()).append("  ").append(one.summary()).append('\n'));
             return text.toString();

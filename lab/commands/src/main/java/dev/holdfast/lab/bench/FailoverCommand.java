@@ -10,10 +10,9 @@ import dev.holdfast.lab.demo.GivenData;
 import dev.holdfast.lab.demo.How;
 import dev.holdfast.lab.demo.Narrator;
 import dev.holdfast.lab.demo.Pull;
-import dev.holdfast.lab.demo.Rehearsal;
 import dev.holdfast.lab.demo.RehearsalRoom;
-import dev.holdfast.lab.demo.RunResult;
 import dev.holdfast.lab.demo.Verdict;
+import dev.holdfast.lab.power.Bmcs;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
@@ -39,6 +38,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 10 --pull owner,worst --profile fast,default --idle --resume runs.jsonl",
+            "  ./holdfast bench failover --fencing power,silence --how kill,silence --profile fast,quick --resume runs.jsonl",
             "  ./holdfast bench failover --guest vm --storage zfs --how kill,silence --pull owner --profile fast",
             "  ./holdfast bench failover --summary runs.jsonl   print the tables without measuring",
         })
@@ -61,6 +61,15 @@ final class FailoverCommand extends Verb {
     @Option(names = "--how", paramLabel = "HOW", split = ",", defaultValue = "kill",
             description = "How the node fails, as in 'demo': kill, silence. Default: ${DEFAULT-VALUE}")
     private List<How> hows;
+
+    @Option(names = "--fencing", paramLabel = "KIND", split = ",", defaultValue = Scenario.SILENCE,
+            description = "How the node is fenced: power (fence_ipmilan and a simulated BMC), silence (no BMC answers). "
+                    + "Default: ${DEFAULT-VALUE}")
+    private List<String> fencings;
+
+    @Option(names = "--bmc-delay", paramLabel = "DURATION", defaultValue = "0s", converter = DurationOption.class,
+            description = "How long a BMC takes to switch the power off. Use a results file for each value. Default: ${DEFAULT-VALUE}")
+    private Duration bmcDelay;
 
     @Option(names = "--guest", paramLabel = "KIND", defaultValue = "builtin",
             description = "The guest, as in 'demo': builtin, postgres, vm or vm-postgres. Default: ${DEFAULT-VALUE}")
@@ -120,42 +129,15 @@ final class FailoverCommand extends Verb {
                     if (idleMissing) {
                         idle(cluster, profile, file, narrator);
                     }
-                    return failovers(cluster, settings, steps, file, verdicts);
+                    List<Verdict> found = new Failovers(cluster, settings, line -> keep(file, line)).run(steps, bmcDelay);
+                    verdicts.addAll(found);
+                    return !found.contains(Verdict.FAIL);
                 });
     }
 
     private void idle(DemoCluster cluster, String profile, BenchFile file, Narrator narrator) {
         narrator.say("Watching the idle cluster for " + idleTime.toSeconds() + " s");
         IdleCost.measure(cluster.local(), profile, idleTime).forEach(line -> keep(file, line));
-    }
-
-    private boolean failovers(
-            DemoCluster cluster, DemoSettings settings, List<Plan.Step> steps, BenchFile file, List<Verdict> verdicts) {
-        Rehearsal rehearsal = new Rehearsal(cluster);
-        boolean clean = true;
-        for (int i = 0; i < steps.size(); i++) {
-            Plan.Step step = steps.get(i);
-            rehearsal.restore();
-            cluster.tell("");
-            cluster.tell("Run " + (i + 1) + " of " + steps.size() + ": " + step.scenario() + ", number " + step.number());
-            RunResult result = failover(cluster, rehearsal, step, settings, file);
-            verdicts.add(result.verdict());
-            clean &= result.verdict() != Verdict.FAIL;
-        }
-        return clean;
-    }
-
-    private RunResult failover(
-            DemoCluster cluster, Rehearsal rehearsal, Plan.Step step, DemoSettings settings, BenchFile file) {
-        Scenario scenario = step.scenario();
-        try (AckGap acks = AckGap.start(cluster.access(), cluster.local().bootstrap())) {
-            RunResult result = rehearsal.run(step.number(), settings.with(
-                    Pull.parse(scenario.pull()), How.valueOf(scenario.how().toUpperCase(Locale.ROOT))));
-            Long gap = rehearsal.victim().flatMap(any -> acks.longestAfter(rehearsal.pulledAtNanos())).orElse(null);
-            keep(file, result.fields().and(Measured.PULL, scenario.pull()).and(Measured.GUEST, scenario.guest())
-                    .and(Measured.KAFKA_GAP_MS, gap));
-            return result;
-        }
     }
 
     private void keep(BenchFile file, Fields line) {
@@ -171,7 +153,8 @@ final class FailoverCommand extends Verb {
         for (String profile : profiles) {
             for (String pull : pulls) {
                 for (How how : hows) {
-                    scenarios.add(new Scenario(profile, pull, how.name().toLowerCase(Locale.ROOT), guest, storage));
+                    fencings.forEach(fencing -> scenarios.add(
+                            new Scenario(profile, pull, how.name().toLowerCase(Locale.ROOT), guest, storage, fencing)));
                 }
             }
         }
@@ -184,6 +167,9 @@ final class FailoverCommand extends Verb {
                 "--profile '" + profile + "': must be fast, default or careful"));
         pulls.forEach(pull -> require(List.of("owner", "worst", "a", "b", "c").contains(pull),
                 "--pull '" + pull + "': must be owner, worst, or one of the nodes a, b and c"));
+        fencings.forEach(fencing -> require(List.of(Scenario.POWER, Scenario.SILENCE).contains(fencing),
+                "--fencing '" + fencing + "': must be power or silence"));
+        require(!fencings.contains(Scenario.POWER) || Bmcs.areInstalled(), "--fencing power " + Bmcs.INSTALL);
         DemoSettings.storageNamed(storage);
         DemoGuest.installed(guest);
         require(idleTime.compareTo(Duration.ofSeconds(1)) >= 0, "--idle-time: must be 1s or more");

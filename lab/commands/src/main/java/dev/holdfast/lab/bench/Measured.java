@@ -23,6 +23,10 @@ record Measured(Map<String, Object> values) {
     static final String PULL = "pull";
     /** The kind of guest; lines without it are of the demo's database. */
     static final String GUEST = "guest";
+    /** See {@link Scenario#fencing}; lines without it had no fence device. */
+    static final String FENCING = "fencing";
+    /** Running nodes that lost their power during the run. */
+    static final String NEEDLESS_CUTS = "needlessCuts";
     /** See {@link AckGap}. */
     static final String KAFKA_GAP_MS = "kafkaGapMs";
     /** The field by which the lines of {@link IdleCost} are known. */
@@ -79,7 +83,8 @@ record Measured(Map<String, Object> values) {
     Scenario scenario() {
         return new Scenario(text("profile"), text(PULL), text("how"),
                 Objects.requireNonNullElse(text(GUEST), DemoGuest.ALL.getFirst().kind()),
-                Objects.requireNonNullElse(text("storage"), "directory"));
+                Objects.requireNonNullElse(text("storage"), "directory"),
+                Objects.requireNonNullElse(text(FENCING), Scenario.SILENCE));
     }
 
     /** Whether it shows something: passed or failed. */

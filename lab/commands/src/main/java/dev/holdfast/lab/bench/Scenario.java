@@ -8,8 +8,21 @@ package dev.holdfast.lab.bench;
  * @param how kill or silence
  * @param guest its kind, as {@code demo --guest} calls it
  * @param storage directory or zfs
+ * @param fencing power if a BMC can cut the node's power, silence if none can
  */
-record Scenario(String profile, String pull, String how, String guest, String storage) {
+record Scenario(String profile, String pull, String how, String guest, String storage, String fencing) {
+
+    static final String POWER = "power";
+    static final String SILENCE = "silence";
+
+    /** One without a fence device. */
+    Scenario(String profile, String pull, String how, String guest, String storage) {
+        this(profile, pull, how, guest, storage, SILENCE);
+    }
+
+    boolean cutsPower() {
+        return fencing.equals(POWER);
+    }
 
     /** What runs there and where its data is. */
     String what() {
@@ -18,6 +31,6 @@ record Scenario(String profile, String pull, String how, String guest, String st
 
     @Override
     public String toString() {
-        return profile + ", " + what() + ", " + pull + " by " + how;
+        return profile + ", " + what() + ", " + pull + " by " + how + (cutsPower() ? ", power fencing" : "");
     }
 }

@@ -46,12 +46,13 @@ final class Summary {
         out.add("Seconds from the kill, median / max of the valid runs. *Proof from*: from when on the witnesses' proof of "
                 + "the silence counts. *Kafka*: its own longest time without an acknowledgement.");
         out.add("");
-        table(out, List.of("profile", "guest", "pulled", "how", "runs", "proof from", "suspected", "fenced", "promoted", "started",
-                "answered", "after the fence", "outage", "Kafka"));
+        table(out, List.of("profile", "guest", "pulled", "how", "fencing", "runs", "proof from", "suspected", "ordered", "off",
+                "fenced", "promoted", "started", "answered", "after the fence", "outage", "Kafka"));
         runs.forEach((scenario, all) -> {
             List<Measured> valid = valid(all);
-            row(out, List.of(scenario.profile(), scenario.what(), scenario.pull(), scenario.how(), String.valueOf(valid.size()),
-                    seconds(valid, "evidenceFromMs"), seconds(valid, "suspectedMs"), seconds(valid, "fencedMs"),
+            row(out, List.of(scenario.profile(), scenario.what(), scenario.pull(), scenario.how(), scenario.fencing(),
+                    String.valueOf(valid.size()), seconds(valid, "evidenceFromMs"), seconds(valid, "suspectedMs"),
+                    seconds(valid, "orderedMs"), seconds(valid, "offMs"), seconds(valid, "fencedMs"),
                     seconds(valid, "promotedMs"), seconds(valid, "startedMs"), seconds(valid, "answeredMs"),
                     series(valid, Summary::afterFence).inSeconds(), seconds(valid, "outageMs"),
                     seconds(valid, Measured.KAFKA_GAP_MS)));
@@ -64,12 +65,12 @@ final class Summary {
         out.add("");
         out.add("The data-loss window is in seconds, the pause of the guest for a snapshot in milliseconds, both median / max.");
         out.add("");
-        table(out, List.of("profile", "guest", "pulled", "how", "passed", "failed", "invalid", "double runs", "false fencings",
-                "data-loss window", "snapshot pause", "rows acknowledged", "rows lost"));
+        table(out, List.of("profile", "guest", "pulled", "how", "fencing", "passed", "failed", "invalid", "double runs",
+                "false fencings", "needless cuts", "data-loss window", "snapshot pause", "rows acknowledged", "rows lost"));
         runs.forEach((scenario, all) -> row(out, List.of(
-                scenario.profile(), scenario.what(), scenario.pull(), scenario.how(),
+                scenario.profile(), scenario.what(), scenario.pull(), scenario.how(), scenario.fencing(),
                 count(all, "pass"), count(all, "fail"), count(all, "invalid"),
-                sum(all, "doubleRuns"), sum(all, "falseFencings"),
+                sum(all, "doubleRuns"), sum(all, "falseFencings"), sum(all, Measured.NEEDLESS_CUTS),
                 seconds(valid(all), "dataLossWindowMs"), series(all, run -> run.number("snapshotPauseMs")).plain(),
                 sum(all, "rowsAcknowledged"), sum(all, "rowsLost"))));
         out.add("");
@@ -93,6 +94,9 @@ final class Summary {
         }
         out.add("### Targets");
         out.add("");
+        runs.forEach((scenario, measured) -> FenceTarget.verdict(scenario, valid(measured))
+                .ifPresent(verdict -> out.add("- " + scenario + ": " + verdict)));
+        runs.keySet().removeIf(Scenario::cutsPower);
         runs.forEach((scenario, measured) -> Target.of(scenario.profile()).ifPresent(target -> {
             List<Measured> valid = valid(measured);
             out.add("- " + scenario + ": answered " + target.verdict(valid) + "; after the fence "

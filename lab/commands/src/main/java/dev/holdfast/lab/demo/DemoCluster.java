@@ -157,7 +157,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     /** Waits until every replica of every topic is in sync, and every node could decide at once. */
-    private void awaitWhole() {
+    void awaitWhole() {
         String[] missing = {""};
         if (!Waiting.until(() -> (missing[0] = notWhole()).isEmpty(), WHOLE_WITHIN, BETWEEN_LOOKS)) {
             throw Failure.failed("the cluster has not fully recovered after " + WHOLE_WITHIN.toSeconds() + " s: " + missing[0]);

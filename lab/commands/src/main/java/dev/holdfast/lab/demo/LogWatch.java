@@ -12,11 +12,14 @@ import dev.holdfast.view.read.Occurrence.Decided;
 import dev.holdfast.view.read.TopicTail;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +32,7 @@ final class LogWatch implements AutoCloseable {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
     /** Two minutes of five nodes. */
     private static final int BEATS_KEPT = 2_000;
+    private static final int BEATS_BEFORE = 6;
 
     private final ClusterAccess access;
     private final Consumer<Decided> listener;
@@ -74,6 +78,16 @@ final class LogWatch implements AutoCloseable {
     /** The beat at that offset, if it is one of the newest two thousand. */
     synchronized Optional<Heartbeat> beat(long offset) {
         return Optional.ofNullable(beats.get(offset));
+    }
+
+    /** Offset of the newest beat that was read. */
+    synchronized long newestBeat() {
+        return Collections.max(beats.keySet());
+    }
+
+    /** The beats from a few before that offset on, so that each node has one among them. */
+    synchronized SortedMap<Long, Heartbeat> beatsAround(long offset) {
+        return new TreeMap<>(beats).tailMap(offset - BEATS_BEFORE);
     }
 
     /** The newest snapshot that a node reported to hold. */

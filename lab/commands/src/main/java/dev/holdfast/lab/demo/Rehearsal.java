@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * Pulls plugs of one cluster, one after the other, and judges each. Knows what was killed before, so that a fence
@@ -45,6 +46,7 @@ public final class Rehearsal {
     private final DemoCluster cluster;
     private final Narrator narrator;
     private final Set<String> killed = new HashSet<>();
+    private Consumer<String> beforeKill = node -> { };
     private int decisionsJudged;
     private int doubleRunsKnown;
     private String victim;
@@ -66,6 +68,21 @@ public final class Rehearsal {
     /** What the journal says of the outage in the last run; empty if there was none. */
     public Optional<Receipt> receipt() {
         return receipt;
+    }
+
+    /** What was fenced until now had its cause, as in a test of a fence level. */
+    public void beginAnew() {
+        decisionsJudged = cluster.log().count();
+    }
+
+    /** Is told of each victim right before it is killed. */
+    public void beforeKill(Consumer<String> told) {
+        beforeKill = told;
+    }
+
+    /** The moment of the last kill; only if there was one. */
+    public Moment pulledAt() {
+        return pulledAt;
     }
 
     /** {@link System#nanoTime} of the last kill; only if there was one. */
@@ -197,6 +214,7 @@ public final class Rehearsal {
         Incarnation incarnation = cluster.present().map(state -> state.node(victim).incarnation())
                 .orElseThrow(() -> Failure.failed("the state of the cluster cannot be read"));
         killed.add(victim + "/" + incarnation);
+        beforeKill.accept(victim);
         kill(settings.how(), story, roles);
         Duration limit = settings.limitInForce();
         await(load, guestHit, limit, before, incarnation);

@@ -58,6 +58,14 @@ public record RunResult(
                 kept ? reason : reason == null ? fault : reason + "; " + fault, Optional.of(returned));
     }
 
+    /** The same with one more fault. */
+    public RunResult failing(String fault) {
+        return new RunResult(
+                run, pulled, how, roles, profile, storage, interval, limitMs, suspectedMs, fencedMs, promotedMs, startedMs,
+                answeredMs, evidenceFromMs, outageMs, dataLossWindowMs, snapshotPauseMs, rowsAcknowledged, rowsLost,
+                doubleRuns, falseFencings, Verdict.FAIL, reason == null ? fault : reason + "; " + fault, back);
+    }
+
     /** The line. */
     public Fields fields() {
         Fields fields = Fields.of("run", run)

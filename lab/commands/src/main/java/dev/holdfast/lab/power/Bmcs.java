@@ -1,0 +1,136 @@
+package dev.holdfast.lab.power;
+
+import dev.holdfast.cli.Holdfast;
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cluster.security.FenceSecrets;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** A BMC for each node of a cluster on this host, and the steps of docs/fencing.md that put them to use. */
+public final class Bmcs implements AutoCloseable {
+
+    /** What a person is told where they are missing. */
+    public static final String INSTALL = "needs ipmi_sim, ipmitool and fence_ipmilan: apt install openipmi ipmitool fence-agents";
+
+    private static final String SECRET = "bmc";
+    /** IPMI 1.5 allows 16 bytes, and so does ipmi_sim. */
+    private static final int PASSWORD_LENGTH = 13;
+
+    private final LocalCluster cluster;
+    private final Path folder;
+    private final String password = UUID.randomUUID().toString().substring(0, PASSWORD_LENGTH);
+    private final Map<String, Bmc> byNode = new LinkedHashMap<>();
+
+    private Bmcs(LocalCluster cluster) {
+        this.cluster = cluster;
+        this.folder = cluster.folder().root().resolve("bmcs");
+    }
+
+    public static boolean areInstalled() {
+        return Stream.of("/usr/bin/ipmi_sim", "/usr/bin/ipmitool", "/usr/sbin/fence_ipmilan")
+                .allMatch(program -> Files.isExecutable(Path.of(program)));
+    }
+
+    /**
+     * Starts them, and gives each node their password.
+     *
+     * @param delay what a BMC takes to switch the power off
+     */
+    public static Bmcs start(LocalCluster cluster, Duration delay) {
+        Bmcs bmcs = new Bmcs(cluster);
+        try {
+            for (String node : cluster.config().nodes()) {
+                bmcs.byNode.put(node, new Bmc(cluster, node, bmcs.folder.resolve(node), bmcs.password, delay));
+                bmcs.of(node).plugIn();
+                FenceSecrets.of(cluster.folder().node(node)).write(SECRET, bmcs.password);
+            }
+            return bmcs;
+        } catch (IOException failed) {
+            bmcs.close();
+            throw Failure.failed("the BMCs cannot be set up in " + bmcs.folder + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    public Bmc of(String node) {
+        return byNode.get(node);
+    }
+
+    public String password() {
+        return password;
+    }
+
+    /** How often a BMC switched off a node that was running. */
+    public int cutsOfRunningNodes() {
+        return (int) byNode.values().stream()
+                .flatMap(bmc -> bmc.chassis().cuts().stream())
+                .filter(Chassis.Cut::wasRunning)
+                .count();
+    }
+
+    /**
+     * Writes a fencing.yaml.
+     *
+     * @param powerOnAfter as the file says it
+     * @param wiring for each node, the node whose BMC the file names
+     */
+    public Path file(String powerOnAfter, UnaryOperator<String> wiring) {
+        StringBuilder text = new StringBuilder("powerOnAfter: " + powerOnAfter + "\nnodes:\n");
+        // ipmi_sim knows cipher suite 3 only.
+        byNode.keySet().forEach(node -> text.append("""
+                  %s:
+                    - name: bmc
+                      agent: fence_ipmilan
+                      options: {ip: %s, ipport: %d, username: %s, lanplus: 1, cipher: 3}
+                      secrets: {password: %s}
+                """.formatted(node, of(wiring.apply(node)).address(), Bmc.PORT, Bmc.USER, SECRET)));
+        try {
+            return Files.writeString(folder.resolve("fencing.yaml"), text);
+        } catch (IOException failed) {
+            throw Failure.failed("fencing.yaml cannot be written to " + folder + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    /**
+     * Sets power fencing and tests the level of each node. A fenced node stays off until {@link Chassis#pressButton}.
+     *
+     * @param afterTest called when a node has passed, before the next is tested
+     */
+    public void putToUse(Consumer<String> afterTest) {
+        holdfast("set", file("never", node -> node).toString());
+        for (String node : byNode.keySet()) {
+            holdfast("test", node);
+            afterTest.accept(node);
+        }
+        holdfast("check");
+    }
+
+    private void holdfast(String... arguments) {
+        List<String> all = new ArrayList<>(List.of("fence"));
+        all.addAll(List.of(arguments));
+        all.addAll(List.of("--data", cluster.folder().root().toString()));
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said, true);
+        if (Holdfast.commandLine().setOut(out).setErr(out).execute(all.toArray(String[]::new)) != ExitCode.OK) {
+            throw Failure.failed("'fence " + String.join(" ", arguments) + "' failed: " + said.toString().strip());
+        }
+    }
+
+    @Override
+    public void close() {
+        byNode.values().forEach(Bmc::close);
+    }
+}
