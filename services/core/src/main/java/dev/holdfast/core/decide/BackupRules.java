@@ -28,7 +28,7 @@ final class BackupRules {
 
     /** Before the guests take their steps, one of which may be that a guest is forgotten. */
     static void afterInput(Turn turn) {
-        if (turn.input().heartbeatLog()) {
+        if (turn.input().heartbeatLog() || !turn.state().hasBackups()) {
             return;
         }
         for (GuestState guest : backedUp(turn.state())) {

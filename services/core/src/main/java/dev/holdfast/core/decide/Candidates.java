@@ -1,23 +1,29 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Sorted;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * The nodes a guest could go to, best first: not failed on before, freshest replica, then the node asked for, then the
  * guest's preferences, then load, then the order of the nodes; and why the others were refused.
+ *
+ * @param refusal why a node was refused; null if it was not
  */
-record Candidates(List<String> ranked, List<String> refused) {
+record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<String> refusal) {
 
     /**
      * Candidates that hold a replica.
@@ -26,39 +32,35 @@ record Candidates(List<String> ranked, List<String> refused) {
      */
     static Candidates of(ClusterState state, GuestState guest, String except) {
         List<String> ranked = new ArrayList<>();
-        List<String> refused = new ArrayList<>();
-        for (String node : state.settings().nodes()) {
-            if (node.equals(except)) {
-                continue;
-            }
-            String refusal = refusalOf(state, guest, node);
-            if (refusal == null) {
+        for (String node : guest.replicas().keySet()) {
+            if (!node.equals(except) && refusalOf(state, guest, node) == null) {
                 ranked.add(node);
-            } else {
-                refused.add(refusal);
             }
         }
         ranked.sort(untriedFirst(guest)
                 .thenComparing(byFreshness(guest))
                 .thenComparing(askedFirst(guest))
                 .thenComparing(byPreference(state, guest)));
-        return new Candidates(ranked, refused);
+        return new Candidates(ranked, state.settings(), node -> node.equals(except) ? null : refusalOf(state, guest, node));
     }
 
     /** Candidates for a guest that has no data yet. */
     static Candidates forNewGuest(ClusterState state, GuestState guest) {
+        List<String> targets = guest.spec().replication().targets();
+        Collection<String> possible = targets.isEmpty() ? state.settings().nodes() : Sorted.set(targets);
         List<String> ranked = new ArrayList<>();
-        List<String> refused = new ArrayList<>();
-        for (String node : state.settings().nodes()) {
-            String refusal = refusalOfNode(state, guest, node);
-            if (refusal == null) {
+        for (String node : possible) {
+            if (refusalOfNode(state, guest, node) == null) {
                 ranked.add(node);
-            } else {
-                refused.add(refusal);
             }
         }
         ranked.sort(untriedFirst(guest).thenComparing(askedFirst(guest)).thenComparing(byPreference(state, guest)));
-        return new Candidates(ranked, refused);
+        return new Candidates(ranked, state.settings(), node -> refusalOfNode(state, guest, node));
+    }
+
+    /** Why the others were refused, in the order of the nodes. Worded only when asked for: that is a sentence for each node. */
+    List<String> refused() {
+        return settings.nodes().stream().map(refusal).filter(Objects::nonNull).toList();
     }
 
     /** The best one; null if there is none. */
@@ -170,31 +172,16 @@ record Candidates(List<String> ranked, List<String> refused) {
                         node -> preferred.contains(node) ? preferred.indexOf(node) : preferred.size())
                 .thenComparing(node -> RoleRules.leads(state.node(node)))
                 .thenComparingLong(node -> load(state, node))
-                .thenComparingInt(node -> state.settings().nodes().indexOf(node));
+                .thenComparingInt(state::positionOf);
     }
 
     /** What is on its way there counts: all guests of a node that failed are placed before the first of them starts. */
     private static long load(ClusterState state, String node) {
-        return state.guests().values().stream()
-                .filter(guest -> takesRoomOn(guest, node))
-                .count();
+        return state.load(node).guests();
     }
 
     /** Whether it may run there, or is on its way. */
     static boolean takesRoomOn(GuestState guest, String node) {
-        return guest.mayRunOn(node) || isOnItsWayTo(guest, node);
-    }
-
-    private static boolean isOnItsWayTo(GuestState guest, String node) {
-        return switch (guest.phase()) {
-            case GuestPhase.Promoting promoting -> promoting.node().equals(node);
-            case GuestPhase.Promoted promoted -> promoted.node().equals(node);
-            case GuestPhase.Handing handing -> handing.target().equals(node);
-            case GuestPhase.Idle idle -> false;
-            case GuestPhase.Starting starting -> false;
-            case GuestPhase.Running running -> false;
-            case GuestPhase.Stopping stopping -> false;
-            case GuestPhase.Errored errored -> false;
-        };
+        return guest.mayRunOn(node) || node.equals(guest.destination());
     }
 }

@@ -75,6 +75,9 @@ public final class GuestLinks {
      */
     static Optional<String> awaited(ClusterState state, GuestState guest, String best) {
         GuestSpec spec = guest.spec();
+        if (spec.network() == null && spec.machine() == null) {
+            return Optional.empty();
+        }
         boolean switchReturns = used(spec, state.node(best), Carrier.RETURNED::equals).isPresent();
         Predicate<Carrier> mayReturn = carrier -> carrier == Carrier.DROPPED || carrier == Carrier.DOWN && switchReturns;
         return state.settings().nodes().stream()

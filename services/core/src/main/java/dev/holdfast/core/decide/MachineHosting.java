@@ -17,11 +17,9 @@ final class MachineHosting {
         if (machine == null || host == null) {
             return null;
         }
-        long taken = state.guests().values().stream()
-                .filter(other -> !other.name().equals(guest.name()) && other.spec().machine() != null)
-                .filter(other -> Candidates.takesRoomOn(other, node))
-                .mapToLong(other -> other.spec().machine().memoryBytes())
-                .sum();
+        GuestState counted = state.guests().get(guest.name());
+        long own = counted != null && Candidates.takesRoomOn(counted, node) ? counted.machineBytes() : 0;
+        long taken = state.load(node).machineBytes() - own;
         String lacking = host.lacks(machine, taken);
         return lacking == null ? null : node + " " + lacking;
     }

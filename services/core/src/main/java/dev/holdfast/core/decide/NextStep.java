@@ -15,7 +15,7 @@ import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
 
-/** The next step of one guest towards what its owner wants, by the present state alone. */
+/** The next step of one guest towards what its owner wants, by the present state alone. Only guests on the {@link Agenda} are asked. */
 final class NextStep {
 
     /** Log time that a guest runs before it goes back to a preferred node. */

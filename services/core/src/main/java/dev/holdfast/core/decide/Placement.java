@@ -40,7 +40,7 @@ final class Placement implements Stage {
             default -> { }
         }
         BackupRules.afterInput(turn);
-        for (String guest : turn.state().guests().keySet()) {
+        for (String guest : Agenda.of(turn.state())) {
             settle(turn, guest);
         }
         Duration before = turn.state().clock().now();
@@ -142,6 +142,9 @@ final class Placement implements Stage {
             return "the data it is to go on with is of epoch " + change.earlier().epoch() + "; the newest epoch is "
                     + turn.state().epochs();
         }
+        if (change.spec().address() == null) {
+            return null;
+        }
         return turn.state().guests().values().stream()
                 .filter(other -> !other.name().equals(change.spec().name()))
                 .filter(other -> sameAddress(other, change))
@@ -154,8 +157,7 @@ final class Placement implements Stage {
     /** Guests may share an address that is there anyhow, on ports of their own; one that moves with its guest is its own. */
     private static boolean sameAddress(GuestState other, GuestSpecChange change) {
         boolean moves = change.spec().network() != null || other.spec().network() != null;
-        return change.spec().address() != null
-                && change.spec().address().equals(other.spec().address())
+        return change.spec().address().equals(other.spec().address())
                 && (moves || change.spec().port() == other.spec().port());
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** A change of {@code replication.targets} never leaves a guest's newest data behind. */
@@ -40,9 +41,9 @@ final class TargetsRule {
 
     /** A live node that is no target any more and holds a newer replica than that snapshot. */
     static Optional<String> formerTargetAheadOf(ClusterState state, GuestState guest, Snapshot snapshot) {
-        return state.settings().nodes().stream()
-                .filter(node -> !guest.spec().replication().isTarget(node) && state.node(node).isLive())
-                .filter(node -> guest.replicas().containsKey(node) && !snapshot.isAtLeast(guest.replicas().get(node)))
-                .findFirst();
+        return guest.replicas().keySet().stream()
+                .filter(node -> !snapshot.isAtLeast(guest.replicas().get(node)))
+                .filter(node -> !guest.spec().replication().isTarget(node) && state.node(node).isLive() && state.isNode(node))
+                .min(Comparator.comparingInt(state::positionOf));
     }
 }

@@ -2,6 +2,8 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.NonVoter;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +44,7 @@ public record ClusterState(
     public ClusterState {
         answered = List.copyOf(answered);
         nodes = Sorted.map(nodes);
-        guests = Sorted.map(guests);
+        guests = GuestTable.of(guests);
     }
 
     /** One without alerts and claims. */
@@ -60,7 +62,19 @@ public record ClusterState(
 
     /** Whether it is configured, as a voter or not. */
     public boolean isNode(String node) {
-        return isVoter(node) || settings != null && settings.nonVoter(node).isPresent();
+        return settings != null && positionOf(node) >= 0;
+    }
+
+    /** Its place among {@link ClusterSettings#nodes()}; -1 if it is not configured. */
+    public int positionOf(String node) {
+        int voter = settings.voters().indexOf(node);
+        List<NonVoter> others = settings.nonVoters();
+        for (int at = 0; voter < 0 && at < others.size(); at++) {
+            if (others.get(at).name().equals(node)) {
+                return settings.voters().size() + at;
+            }
+        }
+        return voter;
     }
 
     /** The node's state; ABSENT if it never beat. */
@@ -80,12 +94,31 @@ public record ClusterState(
 
     /** Whether any guest is backed up. */
     public boolean hasBackups() {
-        for (GuestState guest : guests.values()) {
-            if (guest.backups() != null) {
-                return true;
-            }
-        }
-        return false;
+        return table().hasBackups();
+    }
+
+    /** The guests that may run on the node, in the order of their names. */
+    public List<GuestState> guestsOn(String node) {
+        return table().on(node);
+    }
+
+    /** Whether a guest may still run on the node under an incarnation older than that one. */
+    public boolean hasRunnerBefore(String node, Incarnation incarnation) {
+        return table().hasRunnerBefore(node, incarnation);
+    }
+
+    /** What may run on the node or is on its way there. */
+    public NodeLoad load(String node) {
+        return table().load(node);
+    }
+
+    /** Names of the guests that may have a step to take even if all is well with their node, in order. */
+    public List<String> unsettledGuests() {
+        return table().unsettled();
+    }
+
+    private GuestTable table() {
+        return (GuestTable) guests;
     }
 
     /** Whether rules about the power, the roles or the watchdog of a node read the clock. Once true, it stays so. */
@@ -124,13 +157,13 @@ public record ClusterState(
     ClusterState withGuest(GuestState guest) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                Sorted.with(guests, guest.name(), guest), attention, clock);
+                table().with(guest), attention, clock);
     }
 
     ClusterState withoutGuest(String name) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                Sorted.without(guests, name), attention, clock);
+                table().without(name), attention, clock);
     }
 
     ClusterState withSettings(ClusterSettings next) {

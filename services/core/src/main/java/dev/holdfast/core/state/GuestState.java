@@ -102,7 +102,27 @@ public record GuestState(
 
     /** Whether any incarnation of that node may be running it. */
     public boolean mayRunOn(String node) {
-        return runners.stream().anyMatch(runner -> runner.node().equals(node));
+        for (Runner runner : runners) {
+            if (runner.node().equals(node)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The node that it is on its way to, before its start is ordered there; null for none. */
+    public String destination() {
+        return switch (phase) {
+            case GuestPhase.Promoting promoting -> promoting.node();
+            case GuestPhase.Promoted promoted -> promoted.node();
+            case GuestPhase.Handing handing -> handing.target();
+            case GuestPhase.Idle _, GuestPhase.Starting _, GuestPhase.Running _, GuestPhase.Stopping _, GuestPhase.Errored _ -> null;
+        };
+    }
+
+    /** Memory of the virtual machine that it is; 0 if it is none. */
+    public long machineBytes() {
+        return spec.machine() == null ? 0 : spec.machine().memoryBytes();
     }
 
     /** What it leaves on the nodes if it is removed now; empty if it never ran, or all of it was lost. */

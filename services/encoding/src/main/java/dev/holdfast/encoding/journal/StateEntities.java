@@ -5,6 +5,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
+import dev.holdfast.core.state.Sorted;
 import dev.holdfast.encoding.StateKey;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,11 +22,17 @@ public final class StateEntities {
         Map<String, Record> changed = new LinkedHashMap<>();
         put(changed, StateKey.CLUSTER, ClusterView.of(before), ClusterView.of(after));
         put(changed, StateKey.PROGRESS, Progress.of(before), Progress.of(after));
-        after.nodes().forEach((name, node) -> put(changed, StateKey.node(name), before.nodes().get(name), node));
-        after.guests().forEach((name, guest) -> put(changed, StateKey.guest(name), before.guests().get(name), guest));
-        before.guests().keySet().stream()
-                .filter(name -> !after.guests().containsKey(name))
-                .forEach(name -> changed.put(StateKey.guest(name), null));
+        for (String name : Sorted.keysNotSharedWith(after.nodes(), before.nodes())) {
+            put(changed, StateKey.node(name), before.nodes().get(name), after.nodes().get(name));
+        }
+        for (String name : Sorted.keysNotSharedWith(after.guests(), before.guests())) {
+            put(changed, StateKey.guest(name), before.guests().get(name), after.guests().get(name));
+        }
+        for (String name : Sorted.keysNotSharedWith(before.guests(), after.guests())) {
+            if (!after.guests().containsKey(name)) {
+                changed.put(StateKey.guest(name), null);
+            }
+        }
         return changed;
     }
 
