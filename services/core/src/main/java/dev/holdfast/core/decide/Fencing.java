@@ -6,7 +6,6 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
-import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Incarnation;
@@ -38,7 +37,6 @@ final class Fencing implements Stage {
             }
             case GuestReport.StartFailed failed -> dischargeReported(
                     turn, failed, failed.refused() ? Ending.REFUSED : Ending.FAILED, failed.summary());
-            case FenceReport report -> refuse(turn, report);
             case OperatorCommand command -> onCommand(turn, command);
             default -> { }
         }
@@ -46,6 +44,7 @@ final class Fencing implements Stage {
             turn.state().nodes().values().forEach(node -> checkSilence(turn, node));
             dischargeSuperseded(turn);
         }
+        PowerRules.run(turn);
     }
 
     /** What ended has run, even if the news of its start never came: its volume is the newest now. */
@@ -110,7 +109,8 @@ final class Fencing implements Stage {
                 && turn.state().guests().values().stream().noneMatch(guest -> guest.mayRunOn(node.name()));
     }
 
-    private static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, String proof) {
+    /** Fences the present incarnation of the node, and discharges what ran there. */
+    static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, String proof) {
         turn.decide(rule, evidence, new NodeEvent.NodeFenced(node.name(), node.incarnation(), proof));
         Incarnation fenced = node.incarnation();
         discharge(turn, node.name(), rule, runner -> !runner.incarnation().isNewerThan(fenced),
@@ -141,13 +141,6 @@ final class Fencing implements Stage {
         }
     }
 
-    /** Only the answer to an order could prove anything, and this release orders nobody to cut a node's power. */
-    private static void refuse(Turn turn, FenceReport report) {
-        turn.decide(Rule.R7_IGNORED, new ClusterEvent.RecordRefused(
-                turn.input().at().topic(), turn.input().at().offset(),
-                "nobody asked " + report.by() + " to cut the power of " + report.node()));
-    }
-
     /** A person's word that the power is off. Refused for a node that beats: it is certainly not off. */
     private static void onCommand(Turn turn, OperatorCommand command) {
         if (!(command.request() instanceof OperatorCommand.ConfirmOff confirm)
@@ -166,6 +159,7 @@ final class Fencing implements Stage {
         };
         if (refusal == null) {
             fence(turn, node, Rule.POWER_OFF, List.of(), command.who() + " confirms that the power is off");
+            PowerBack.confirmedOff(turn, node, command.who());
         }
         turn.decide(Rule.OPERATOR, new ClusterEvent.CommandAnswered(
                 command.id(), confirm.node(), refusal == null,

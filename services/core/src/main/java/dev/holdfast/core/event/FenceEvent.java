@@ -92,8 +92,14 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param node the node whose power it is about
      * @param order number of the order: the sequence of its decision
      * @param reason why
+     * @param answered true if the node that was asked has answered without a proof, and has ended its agents
      */
-    record FencingWithdrawn(String node, long order, String reason) implements FenceEvent {
+    record FencingWithdrawn(String node, long order, String reason, boolean answered) implements FenceEvent {
+
+        /** One that was not answered. */
+        public FencingWithdrawn(String node, long order, String reason) {
+            this(node, order, reason, false);
+        }
 
         @Override
         public String summary() {

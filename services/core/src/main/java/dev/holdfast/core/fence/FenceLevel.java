@@ -29,9 +29,21 @@ public record FenceLevel(
         outlets = List.copyOf(outlets);
     }
 
-    /** The longest that a cut by this level may take: "status", "off" and "status" of each outlet, one after the other. */
-    public Duration longestCut() {
-        return timeout.multipliedBy(3L * Math.max(1, outlets.size()));
+    /** The address of its device, with the port if one is set; the name of the agent if the options name none. */
+    public String address() {
+        String host = options.getOrDefault("ip", options.get("ipaddr"));
+        return host == null ? agent : host + (options.containsKey("ipport") ? ":" + options.get("ipport") : "");
+    }
+
+    /** Its outlets, also if the one is given as an option; empty if the device has none. */
+    public List<String> plugs() {
+        String plug = options.getOrDefault("plug", options.get("port"));
+        return plug == null || !outlets.isEmpty() ? outlets : List.of(plug);
+    }
+
+    /** What it switches, for people: "outlet 4 of 10.77.9.20". */
+    public String device() {
+        return plugs().isEmpty() ? "the BMC at " + address() : "outlet " + String.join(" or ", plugs()) + " of " + address();
     }
 
     /** SHA-256, in hexadecimal digits, of all that decides which machine is switched: agent, options and outlets. */

@@ -41,6 +41,11 @@ public record FencingSettings(Duration patience, Duration powerOnAfter, String r
         return hasty ? Duration.ofSeconds(1) : Duration.ofMillis(timing.lease().toMillis() * 3 / 5);
     }
 
+    /** The levels of that node with those names, in the order in which they are tried. */
+    public List<FenceLevel> levels(String node, List<String> names) {
+        return levelsOf(node).stream().filter(level -> names.contains(level.name())).toList();
+    }
+
     /** The level of that node with that name. */
     public Optional<FenceLevel> level(String node, String name) {
         return levelsOf(node).stream().filter(level -> level.name().equals(name)).findFirst();

@@ -52,7 +52,14 @@ public record NodeFencing(
         if (test != null) {
             return "in a test of its power fencing";
         }
-        return off != null && off.purpose() == CutPurpose.BY_HAND && off.wanted() == null ? "being powered off" : null;
+        boolean byHand = off != null && off.purpose() == CutPurpose.BY_HAND;
+        return byHand && (cut != null || isReadOff()) ? "being powered off" : null;
+    }
+
+    /** Whether an order's proof says that it has no power, and neither a new boot nor its heartbeats have said otherwise. */
+    public boolean isReadOff() {
+        LevelState proving = off == null || off.provenBy() == null ? null : levels.get(off.provenBy());
+        return proving != null && proving.offAt() != null;
     }
 
     public NodeFencing withCut(CutOrder next) {
@@ -67,6 +74,13 @@ public record NodeFencing(
     public NodeFencing withLevel(String name, UnaryOperator<LevelState> change) {
         Map<String, LevelState> next = new TreeMap<>(levels);
         next.computeIfPresent(name, (same, level) -> change.apply(level));
+        return withLevels(next);
+    }
+
+    /** With every level changed. */
+    public NodeFencing withEachLevel(UnaryOperator<LevelState> change) {
+        Map<String, LevelState> next = new TreeMap<>(levels);
+        next.replaceAll((name, level) -> change.apply(level));
         return withLevels(next);
     }
 

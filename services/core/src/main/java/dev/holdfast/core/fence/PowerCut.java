@@ -1,5 +1,6 @@
 package dev.holdfast.core.fence;
 
+import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 import java.util.List;
 
@@ -36,6 +37,21 @@ public record PowerCut(
     /** The open order to switch the node on; null if there is none. */
     public PowerOnOrder openOn() {
         return ons.isEmpty() || !ons.getLast().open() ? null : ons.getLast();
+    }
+
+    /** Whether its orders have brought no proof, and nothing else is decided about it. */
+    public boolean isUnanswered() {
+        return !orders.isEmpty() && proof == null && wanted == null && leftOff == null;
+    }
+
+    /** The orders that were given in vain for the same silence, or for the same command of a person. */
+    public List<CutOrder> triesFor(CutPurpose why, Incarnation incarnation, long lastOffset) {
+        if (orders.isEmpty()) {
+            return orders;
+        }
+        CutOrder last = orders.getLast();
+        boolean same = why == CutPurpose.FAILURE ? last.lastOffset() == lastOffset : isUnanswered();
+        return same && last.purpose() == why && last.incarnation().equals(incarnation) ? orders : List.of();
     }
 
     /** With other closed orders, whose agents have all ended at that log time. */

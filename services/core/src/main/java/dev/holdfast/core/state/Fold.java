@@ -30,7 +30,7 @@ public final class Fold {
     public static ClusterState apply(ClusterState state, Event event) {
         return switch (event) {
             case ClusterEvent cluster -> applyCluster(state, cluster);
-            case NodeEvent node -> applyNode(state, node);
+            case NodeEvent node -> FenceFold.after(applyNode(state, node), node);
             case GuestEvent guest -> GuestFold.apply(state, guest);
         };
     }
@@ -38,7 +38,7 @@ public final class Fold {
     private static ClusterState applyCluster(ClusterState state, ClusterEvent event) {
         return switch (event) {
             case ClusterEvent.SettingsApplied applied ->
-                withoutRemoved(state, applied.settings()).withSettings(applied.settings());
+                FenceFold.afterSettings(withoutRemoved(state, applied.settings()).withSettings(applied.settings()));
             case ClusterEvent.SettingsRefused refused -> state;
             case ClusterEvent.ClusterFrozen frozen ->
                 state.withFrozen(new Frozen(frozen.reason(), LogTimer.startingAfter(state.logOffset())));

@@ -1,0 +1,31 @@
+package dev.holdfast.core.decide;
+
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.FencingSettingsRule;
+import dev.holdfast.core.guest.Violation;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
+import java.util.List;
+
+/** Which power fencing may come into force, whoever wrote it. An order names levels by name, so they stay while it is open. */
+final class FencingChangeRule {
+
+    private FencingChangeRule() {}
+
+    /** Why the power fencing of these settings does not come into force; null if it does. */
+    static String refusalOf(ClusterState state, ClusterSettings next) {
+        List<Violation> violations = next.fencing() == null ? List.of() : FencingSettingsRule.violations(next.fencing(), next.nodes());
+        if (!violations.isEmpty()) {
+            return "fencing." + violations.getFirst();
+        }
+        for (NodeState node : state.nodes().values()) {
+            List<FenceLevel> levels = next.fencing() == null ? List.of() : next.fencing().levelsOf(node.name());
+            String busy = FenceCommands.busy(node);
+            if (busy != null && !levels.equals(PowerRules.levelsOf(state, node.name()))) {
+                return busy + ": its levels cannot change now; ask again when that is over";
+            }
+        }
+        return null;
+    }
+}
