@@ -106,7 +106,7 @@ final class Fencing implements Stage {
     private static boolean stoppedForGood(Turn turn, NodeState node) {
         return node.liveness() == Liveness.STOPPED
                 && turn.state().frozen() == null
-                && turn.state().guests().values().stream().noneMatch(guest -> guest.mayRunOn(node.name()));
+                && turn.state().guestsOn(node.name()).isEmpty();
     }
 
     /** Fences the present incarnation of the node, and discharges what ran there. */
@@ -120,7 +120,7 @@ final class Fencing implements Stage {
     /** R8: a newer incarnation of the node begins only when nothing of the older one runs (rule R1). */
     private static void dischargeSuperseded(Turn turn) {
         for (NodeState node : turn.state().nodes().values()) {
-            if (node.incarnation() != null) {
+            if (node.incarnation() != null && turn.state().hasRunnerBefore(node.name(), node.incarnation())) {
                 discharge(turn, node.name(), Rule.R1_INCARNATION,
                         runner -> node.incarnation().isNewerThan(runner.incarnation()),
                         null, node.name() + " is " + node.incarnation() + " now");
@@ -131,7 +131,7 @@ final class Fencing implements Stage {
     private static void discharge(
             Turn turn, String node, Rule rule, Predicate<Runner> which, Duration sentAt,
             String proof) {
-        for (GuestState guest : turn.state().guests().values()) {
+        for (GuestState guest : turn.state().guestsOn(node)) {
             for (Runner runner : guest.runners()) {
                 if (runner.node().equals(node) && which.test(runner)) {
                     turn.decide(rule, new GuestEvent.RunnerDischarged(

@@ -151,7 +151,7 @@ final class PowerCuts {
         }
     }
 
-    /** F2. */
+    /** F2. After the whole cluster was down, a silent machine is most likely still booting. */
     private static void orderForSilence(Turn turn, NodeState node) {
         ClusterState state = turn.state();
         if (node.liveness() != SUSPECT || node.fencing().cut() != null || node.fencing().levels().isEmpty()) {
@@ -159,9 +159,10 @@ final class PowerCuts {
         }
         Duration patience = state.settings().fencing().patienceFor(state.settings().timing());
         boolean due = whyNoOrders(state) == null
+                && state.coldStart() == null
                 && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS
                 && isSilentFor(state, node, patience)
-                && state.guests().values().stream().anyMatch(guest -> guest.mayRunOn(node.name()));
+                && !state.guestsOn(node.name()).isEmpty();
         List<FenceLevel> levels = due ? usable(state, node) : List.of();
         if (!levels.isEmpty()) {
             order(turn, node, CutPurpose.FAILURE, levels,

@@ -17,7 +17,7 @@ import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.fence.PowerOnOrder;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class FenceFold {
         Duration now = state.clock().now();
         NodeFencing next = switch (event) {
             case FenceEvent.FenceNode order -> ordered(fencing, order, now);
-            case FenceEvent.FencingWithdrawn withdrawn -> closed(fencing, now.plus(untilQuiet(state, node, withdrawn.answered())));
+            case FenceEvent.FencingWithdrawn withdrawn -> closed(fencing, quietAt(state, node, withdrawn.answered()));
             case FenceEvent.PowerReadOff read -> readOff(state, node, read);
             case FenceEvent.PowerOnWanted wanted -> {
                 PowerCut off = fencing.off() == null ? PowerCut.begun(CutPurpose.BY_HAND, List.of(), Duration.ZERO) : fencing.off();
@@ -125,21 +125,23 @@ final class FenceFold {
     }
 
     /**
-     * F11. A node that has answered has killed its agents, but a device may act for one more time limit. One that has not
-     * answered may begin the order for as long as its lease lasts.
+     * F11. A node that has answered has killed its agents, but a device may act on what they sent until the longest time of the
+     * order has passed. One that has not answered may begin the order for as long as its lease lasts.
      */
-    private static Duration untilQuiet(ClusterState state, NodeState node, boolean answered) {
-        List<FenceLevel> levels = state.settings().fencing().levels(node.name(), node.fencing().cut().levels());
+    private static Duration quietAt(ClusterState state, NodeState node, boolean answered) {
+        CutOrder cut = node.fencing().cut();
+        Duration longest = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
+        Duration now = state.clock().now();
         return answered
-                ? levels.stream().map(FenceLevel::timeout).max(Comparator.naturalOrder()).orElseThrow()
-                : state.settings().timing().lease().plus(LevelSteps.longest(levels));
+                ? Collections.max(List.of(now, cut.orderedAt().plus(longest)))
+                : now.plus(state.settings().timing().lease()).plus(longest);
     }
 
     /** The proof is also a reading of "off": the level is void if this boot goes on. A test judges that itself. */
     private static NodeFencing readOff(ClusterState state, NodeState node, FenceEvent.PowerReadOff read) {
         Duration now = state.clock().now();
         CutOrder cut = node.fencing().cut();
-        NodeFencing fencing = closed(node.fencing(), cut.levels().size() == 1 ? now : now.plus(untilQuiet(state, node, true)));
+        NodeFencing fencing = closed(node.fencing(), cut.levels().size() == 1 ? now : quietAt(state, node, true));
         String proof = String.format(Locale.ROOT, "power read off by %s over %s, order %d, %.1f s",
                 read.by(), read.level(), read.order(), read.took().toMillis() / 1000.0);
         return fencing.withOff(fencing.off().withProof(proof, read.level(), state.logOffset()))

@@ -125,8 +125,8 @@ public final class Fold {
 
     private static ClusterState outageBegins(ClusterState state, NodeState node) {
         ClusterState next = state;
-        for (GuestState guest : state.guests().values()) {
-            if (guest.mayRunOn(node.name()) && guest.isWanted() && guest.outage() == null) {
+        for (GuestState guest : state.guestsOn(node.name())) {
+            if (guest.isWanted() && guest.outage() == null) {
                 GuestEdit edit = guest.edit();
                 edit.outage = Outage.beginning(sinceLastBeat(node));
                 next = next.withGuest(edit.done());
@@ -145,8 +145,8 @@ public final class Fold {
 
     private static ClusterState suspectedGuests(ClusterState state, NodeState node) {
         ClusterState next = state;
-        for (GuestState guest : state.guests().values()) {
-            if (guest.mayRunOn(node.name()) && guest.outage() != null) {
+        for (GuestState guest : state.guestsOn(node.name())) {
+            if (guest.outage() != null) {
                 GuestEdit edit = guest.edit();
                 edit.outage = edit.outage.atSuspected(edit.outage.since().elapsed(state.nodes()));
                 next = next.withGuest(edit.done());
@@ -157,8 +157,8 @@ public final class Fold {
 
     private static ClusterState fencedGuests(ClusterState state, NodeState node, String proof) {
         ClusterState next = state;
-        for (GuestState guest : state.guests().values()) {
-            if (guest.mayRunOn(node.name()) && guest.outage() != null) {
+        for (GuestState guest : state.guestsOn(node.name())) {
+            if (guest.outage() != null) {
                 GuestEdit edit = guest.edit();
                 edit.outage = edit.outage.atFenced(edit.outage.since().elapsed(state.nodes()), proof);
                 next = next.withGuest(edit.done());

@@ -3,12 +3,14 @@ package dev.holdfast.encoding.input;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReplicaReport;
 import java.time.Duration;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.Optional;
 record Impossible(String field, String found, String reason) {
 
     private static final Duration LONGEST = Duration.ofDays(100 * 365);
+    private static final int LONGEST_TEXT = 4_000;
 
     /** The first impossible thing in the record; empty if there is none. */
     static Optional<Impossible> in(String key, Record body) {
@@ -37,6 +40,11 @@ record Impossible(String field, String found, String reason) {
             case ReplicaReport.SnapshotTaken taken -> clock("snapshot.takenAt", taken.snapshot().takenAt());
             case ReplicaReport.Replicated replicated -> clock("snapshot.takenAt", replicated.snapshot().takenAt());
             case ReplicaReport.TransferUnderWay underWay -> clock("at", underWay.at());
+            case FenceCheck check -> clock("took", check.took())
+                    .or(() -> kept("detail", check.detail()))
+                    .or(() -> kept("machine", check.machine()));
+            case FenceReport report when report.order() != 0 -> clock("took", report.took()).or(() -> kept("detail", report.detail()));
+            case PowerOnReport report -> kept("detail", report.detail());
             default -> Optional.empty();
         };
     }
@@ -49,6 +57,8 @@ record Impossible(String field, String found, String reason) {
             case OperatorCommand command -> command.request().target();
             case GuestReport report -> report.guest();
             case FenceReport report -> report.node();
+            case FenceCheck check -> check.node();
+            case PowerOnReport report -> report.node();
             case AlertReport report -> report.node();
             case ReplicaReport report -> report.guest();
             case BackupReport report -> report.guest();
@@ -75,6 +85,13 @@ record Impossible(String field, String found, String reason) {
         return isClock(reading)
                 ? Optional.empty()
                 : Optional.of(new Impossible(field, reading.toString(), "it must be from 0 s to 100 years"));
+    }
+
+    /** Text that goes into the state or into a decision. */
+    private static Optional<Impossible> kept(String field, String text) {
+        return text == null || text.length() <= LONGEST_TEXT
+                ? Optional.empty()
+                : Optional.of(new Impossible(field, text.length() + " characters", "it must have at most " + LONGEST_TEXT));
     }
 
     private static boolean isClock(Duration reading) {

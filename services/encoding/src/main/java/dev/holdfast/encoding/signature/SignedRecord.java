@@ -2,9 +2,11 @@ package dev.holdfast.encoding.signature;
 
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.NodeMessage;
+import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.ByteBuffer;
@@ -46,6 +48,8 @@ public final class SignedRecord {
             case ReplicaReport report -> Optional.of(report.node());
             case BackupReport report -> Optional.of(report.node());
             case FenceReport report -> Optional.of(report.by());
+            case FenceCheck check -> Optional.of(check.by());
+            case PowerOnReport report -> Optional.of(report.by());
             case AlertReport report -> Optional.of(report.node());
             default -> Optional.empty();
         };

@@ -3,6 +3,8 @@ package dev.holdfast.quorum.topology;
 import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
@@ -32,12 +34,13 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
      */
     record Outgoing(String key, Record body) {}
 
-    /** Everything the decision maker writes beside the journal; power fencing has no agents yet, so nothing writes fence.commands. */
+    /** Everything the decision maker writes beside the journal. */
     static final List<Output> ALL = List.of(
             new Output(TopicCatalogue.CLUSTER_EVENTS, Output::events),
             new Output(TopicCatalogue.CLUSTER_STATE, Output::view),
             new Output(TopicCatalogue.GUEST_COMMANDS, step -> orders(step, GuestEvent.GuestCommand.class)),
             new Output(TopicCatalogue.REPLICA_COMMANDS, step -> orders(step, GuestEvent.ReplicaCommand.class)),
+            new Output(TopicCatalogue.FENCE_COMMANDS, step -> orders(step, FenceEvent.PowerOrder.class)),
             new Output(TopicCatalogue.DEAD_LETTERS, Output::deadLetters));
 
     private static List<Outgoing> events(Step step) {
@@ -48,12 +51,12 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
 
     /**
      * The present view is renewed by decisions and by reports, as of a replica; beats alone do not change it, or it
-     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, and one at
-     * which an open trouble goes or comes back.
+     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, one at
+     * which an open trouble goes or comes back, and one that changes what is known of a node's power.
      */
     private static List<Outgoing> view(Step step) {
         if (step.turn().decisions().isEmpty() && step.reading().input().heartbeatLog()
-                && !changesInterfaces(step) && gone(step.before()).equals(gone(step.turn().state()))) {
+                && !changesInterfaces(step) && !changesFencing(step) && gone(step.before()).equals(gone(step.turn().state()))) {
             return List.of();
         }
         List<Outgoing> changed = new ArrayList<>();
@@ -72,6 +75,11 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
                 && !step.before().node(beat.node()).interfaces().equals(step.turn().state().node(beat.node()).interfaces());
     }
 
+    private static boolean changesFencing(Step step) {
+        return step.turn().state().nodes().values().stream()
+                .anyMatch(node -> node.fencing() != null && !node.fencing().equals(step.before().node(node.name()).fencing()));
+    }
+
     private static List<TroubleId> gone(ClusterState state) {
         return state.attention().troubles().stream()
                 .filter(trouble -> trouble.isOpen() && trouble.wellSince() != null)
@@ -79,7 +87,7 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
                 .toList();
     }
 
-    private static List<Outgoing> orders(Step step, Class<? extends GuestEvent.GuestOrder> kind) {
+    private static List<Outgoing> orders(Step step, Class<? extends Event> kind) {
         return step.turn().decisions().stream()
                 .map(Decision::event)
                 .filter(kind::isInstance)
