@@ -62,7 +62,7 @@ class ScenarioReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-        "profile         careful | profile  quick     | line 7: profile 'quick': known profiles are fast, default, careful",
+        "profile         careful | profile  hasty     | line 7: profile 'hasty': known profiles are fast, default, careful",
         "nodes           a, b, c | nodes  a, b, c, c   | story.txt: nodes is [a, b, c, c]; name each once",
         "decision maker  on c    | decision maker  on d | line 8: decision maker is 'on d'; it must be 'on' and one of",
         "1 restart,              | 1 reboot,           | line 10: guest db has '1 reboot'; it must be NAME [on NODE]",

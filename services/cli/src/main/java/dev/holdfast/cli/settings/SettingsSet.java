@@ -4,9 +4,13 @@ import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.TimingEdit;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.core.decide.GapRules;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
@@ -34,6 +38,7 @@ import picocli.CommandLine.Parameters;
             "Fencing uses the longest timing that a node has reported since it joined. A shorter timing therefore speeds up failover "
                     + "only after the node rejoins.",
             "Unsafe values are refused, with the calculation. A change is also refused while a node still runs the previous version.",
+            "The lease of profile quick follows from rehearsed losses on this cluster. See 'settings rehearse'.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -51,7 +56,7 @@ final class SettingsSet extends Verb {
             description = "beat, lease, wd, feed and margin as durations, rho as a fraction.")
     private List<String> assignments = new ArrayList<>();
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: fast, default or careful.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: fast, default, careful or quick.")
     private String profile;
 
     @Option(names = "--check", description = "Only show what would change.")
@@ -73,39 +78,55 @@ final class SettingsSet extends Verb {
         }
         try (ClusterAccess access = access()) {
             SettingsReader reader = new SettingsReader(access);
-            ClusterSettings present = reader.inForce();
+            ClusterState state = reader.state();
+            ClusterSettings present = state.settings();
+            MeasuredGap measured = GapRules.measured(state);
             Timing asked;
             try {
-                asked = asked(present.timing());
+                asked = asked(present.timing(), measured);
             } catch (IllegalArgumentException impossible) {
                 return refused(present, null, impossible.getMessage());
             }
-            String refusal = TimingRule.refusalOf(asked);
-            if (refusal != null) {
-                return refused(present, asked, refusal);
-            }
             long made = base == null ? present.version() : base;
-            ClusterSettings next = present.next(made, asked, change.who(), change.why());
+            ClusterSettings next = present.next(made, asked, change.who(), change.why()).withGap(asked.isQuick() ? measured : null);
+            String refusal = refusalOf(access, next);
+            if (refusal != null) {
+                return refused(present, next, refusal);
+            }
+            if (asked.isQuick()) {
+                screen().progress("profile quick: " + measured.words()
+                        + (measured.losses() < MeasuredGap.ENOUGH ? ". Measure it with './holdfast settings rehearse'" : ""));
+            }
             return check ? checked(reader, present, next) : set(access, reader, present, next);
         }
     }
 
-    private Timing asked(Timing present) {
+    private static String refusalOf(ClusterAccess access, ClusterSettings next) {
+        if (next.gap() != null && !access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next)) {
+            return "profile quick needs this release's schemas. When all nodes run this release, run './holdfast schemas register'";
+        }
+        return TimingRule.refusalOf(next.timing(), next.gap());
+    }
+
+    private Timing asked(Timing present, MeasuredGap measured) {
         TimingEdit edit = new TimingEdit(present);
         if (profile != null) {
             edit.profile(profile);
+        }
+        if (Timing.QUICK.profile().equals(profile)) {
+            edit.set("lease=" + TimingRule.leaseFor(Timing.QUICK, measured).toMillis() + "ms");
         }
         assignments.forEach(edit::set);
         return edit.done();
     }
 
     /** Nothing was written. */
-    private int refused(ClusterSettings present, Timing asked, String why) {
+    private int refused(ClusterSettings present, ClusterSettings asked, String why) {
         if (screen().isJson()) {
             Fields fields = Fields.of("accepted", false).and("check", check).and("answer", why)
                     .and("version", present.version());
             if (asked != null) {
-                fields.and("unsafe", TimingRule.unsafe(asked).stream()
+                fields.and("unsafe", TimingRule.unsafe(asked.timing(), asked.gap()).stream()
                         .map(unsafe -> Fields.of("field", unsafe.field())
                                 .and("value", unsafe.value())
                                 .and("bound", unsafe.bound())
@@ -123,7 +144,7 @@ final class SettingsSet extends Verb {
         List<String> notYet = reader.notYet(present.version());
         boolean stale = next.version() != present.version() + 1;
         if (stale || !notYet.isEmpty()) {
-            return refused(present, next.timing(), stale
+            return refused(present, next, stale
                     ? "version " + present.version() + " is in force, not " + (next.version() - 1)
                     : String.join(", ", notYet) + " do not run version " + present.version() + " yet. Try again later");
         }

@@ -18,6 +18,7 @@ public final class TimingEdit {
 
     private final Map<String, Duration> durations = new LinkedHashMap<>();
     private double rho;
+    private boolean quick;
 
     /**
      * @param timing to begin with
@@ -33,6 +34,7 @@ public final class TimingEdit {
         durations.put("feed", timing.feed());
         durations.put("margin", timing.margin());
         rho = timing.rho();
+        quick = timing.isQuick();
     }
 
     /**
@@ -59,7 +61,7 @@ public final class TimingEdit {
         int equals = assignment.indexOf('=');
         if (equals < 1) {
             throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example lease=12s. "
-                    + "To set all values, use --profile fast, default or careful");
+                    + "To set all values, use --profile fast, default, careful or quick");
         }
         String key = assignment.substring(0, equals);
         String value = assignment.substring(equals + 1);
@@ -84,12 +86,12 @@ public final class TimingEdit {
     }
 
     /**
-     * The changed timing.
+     * The changed timing. Single values on top of profile quick leave it that profile, as its lease has no fixed value.
      *
      * @throws IllegalArgumentException with the arithmetic, if its values cannot go together
      */
     public Timing done() {
-        Timing own = named(OWN);
+        Timing own = named(quick ? Timing.QUICK.profile() : OWN);
         return NAMED.stream().filter(known -> named(known.profile()).equals(known)).findFirst().orElse(own);
     }
 

@@ -37,6 +37,8 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     /** Host names of nodes end in this; a node JVM resolves them from its own hosts file. */
     public static final String DOMAIN = ".holdfast";
 
+    private static final String QUICK_COMES_LATER =
+            ". For quick, start with fast, then run 'holdfast settings set --profile quick' on the running cluster";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,29}");
     private static final Pattern LABEL = Pattern.compile("[a-z]([a-z0-9-]{0,28}[a-z0-9])?");
     private static final Pattern DATASET = Pattern.compile("[A-Za-z][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*");
@@ -56,7 +58,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         requireUsable("nodes", voters);
         requireNonVoters(reach, voters, nonVoters);
         InvalidConfig.require(profile != null && PROFILES.contains(profile), "profile", profile,
-                "must be fast, default or careful");
+                "must be fast, default or careful" + ("quick".equals(profile) ? QUICK_COMES_LATER : ""));
         InvalidConfig.require(registryUrl != null, "registryUrl", null, "must be an http or https URL, or left out");
         registryUrl.ifPresent(ClusterConfig::requireHttp);
         InvalidConfig.require(dataset != null, "dataset", null, "must name a ZFS dataset, or be left out");

@@ -20,6 +20,7 @@ import dev.holdfast.core.state.Base;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Observation;
+import dev.holdfast.core.state.RoleObservation;
 import java.util.Map;
 
 /**
@@ -93,6 +94,7 @@ final class Liveness implements Stage {
             return;
         }
         accept(turn, node, beat);
+        turn.observe(state -> RoleObservation.beat(state, node, beat));
         Pools.judge(turn, beat);
         checkRunning(turn, beat);
         suspectTheSilent(turn, beat);

@@ -33,7 +33,7 @@ public final class SettingsRule {
     public static String refusalOf(ClusterState state, ClusterSettings next) {
         ClusterSettings current = state.settings();
         String refusal = current == null ? null : refusalOfSuccessor(state, current, next);
-        return refusal != null ? refusal : TimingRule.refusalOf(next.timing());
+        return refusal != null ? refusal : either(GapRules.refusalOf(state, next.gap()), TimingRule.refusalOf(next.timing(), next.gap()));
     }
 
     /** Why a node that runs those settings does not take these on, whoever says they are in force; null if it does. */
@@ -42,7 +42,7 @@ public final class SettingsRule {
         if (refusal == null && next.version() <= current.version()) {
             refusal = "version " + current.version() + " is taken on already";
         }
-        return refusal != null ? refusal : TimingRule.refusalOf(next.timing());
+        return refusal != null ? refusal : TimingRule.refusalOf(next.timing(), next.gap());
     }
 
     private static String refusalOfAnother(ClusterSettings current, ClusterSettings next, boolean mayBeginSigning) {

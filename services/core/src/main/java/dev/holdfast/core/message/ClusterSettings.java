@@ -197,6 +197,7 @@ public record ClusterSettings(
                 + (nonVoters.isEmpty() ? "" : ", other nodes "
                         + nonVoters.stream().map(NonVoter::name).collect(Collectors.joining(", ")))
                 + addresses.entrySet().stream().map(node -> ", " + node.getKey() + " at " + node.getValue()).collect(Collectors.joining())
+                + (gap == null ? "" : ", lease " + DurationText.of(timing.lease()))
                 + (fencing == null ? "" : ", power fencing")
                 + (nodeKeys.isEmpty() ? "" : ", signed")
                 + (why.isBlank() ? "" : " (" + why + ")");

@@ -24,7 +24,12 @@ public final class SettingsReader {
         return state().settings();
     }
 
-    private ClusterState state() {
+    /**
+     * The present state, which has settings.
+     *
+     * @throws Failure if there are none yet
+     */
+    public ClusterState state() {
         return new StateReader(access).read()
                 .map(PresentState::state)
                 .filter(state -> state.settings() != null)
