@@ -63,9 +63,10 @@ public final class CutRule {
 
     /** A test and a cut by hand are about a node that beats: only a newer incarnation stops them. */
     private static boolean beats(FenceNode cut, Facts facts) {
-        if (facts.victim() == null || facts.victimOffset() <= cut.lastOffset()) {
+        if (facts.victim() == null) {
             return false;
         }
-        return cut.purpose() == CutPurpose.FAILURE || facts.victim().isNewerThan(cut.incarnation());
+        return facts.victim().isNewerThan(cut.incarnation())
+                || (cut.purpose() == CutPurpose.FAILURE && facts.victimOffset() > cut.lastOffset());
     }
 }

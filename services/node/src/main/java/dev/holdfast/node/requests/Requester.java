@@ -63,7 +63,12 @@ sealed interface Requester {
             boolean isOwnDrain = requestOf(body)
                     .filter(request -> request instanceof OperatorCommand.ShutdownNode && request.target().equals(node))
                     .isPresent();
-            return isOwnDrain ? Optional.empty() : Optional.of(name() + " may only ask for its own drain");
+            boolean isOwnRetest = requestOf(body)
+                    .filter(request -> request instanceof OperatorCommand.TestFencing && request.target().equals(node))
+                    .isPresent();
+            return isOwnDrain || isOwnRetest
+                    ? Optional.empty()
+                    : Optional.of(name() + " may test its own fencing; otherwise it may only ask for its own drain");
         }
     }
 }

@@ -21,6 +21,7 @@ import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.alerts.AlertOrders;
+import dev.holdfast.node.fence.FenceService;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.RecoveryService;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -49,6 +50,8 @@ final class Guests implements Follower.Service {
     private final MachineClock clock;
     private final DecisionWatch log;
     private final AlertOrders alerts;
+    private final FenceService fencing;
+    private final FenceHosts fenceHosts;
 
     Guests(
             AgentFacts facts,
@@ -59,7 +62,9 @@ final class Guests implements Follower.Service {
             NodeBeans.Encoders encoders,
             MachineClock clock,
             DecisionWatch log,
-            AlertOrders alerts) {
+            AlertOrders alerts,
+            FenceService fencing,
+            FenceHosts fenceHosts) {
         this.facts = facts;
         this.storage = storage;
         this.memories = memories;
@@ -69,6 +74,8 @@ final class Guests implements Follower.Service {
         this.clock = clock;
         this.log = log;
         this.alerts = alerts;
+        this.fencing = fencing;
+        this.fenceHosts = fenceHosts;
     }
 
     @Override
@@ -96,7 +103,8 @@ final class Guests implements Follower.Service {
         TopicWriter<AlertReport> alertReports =
                 new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoders.byService().apply("recovery"));
         alerts.begin(incarnation, report -> alertReports.send(report.node(), report));
-        return new Running(service, alerts, reports);
+        fencing.begin(fenceHosts.of(incarnation, reports, () -> isArmed(guard, incarnation)));
+        return new Running(service, alerts, fencing, reports);
     }
 
     /** None, unless another process of this service ended while the incarnation lasts. */
@@ -127,7 +135,7 @@ final class Guests implements Follower.Service {
                 && given.value().incarnation().equals(incarnation);
     }
 
-    private record Running(RecoveryService service, AlertOrders alerts, Producer<byte[], byte[]> reports)
+    private record Running(RecoveryService service, AlertOrders alerts, FenceService fencing, Producer<byte[], byte[]> reports)
             implements Follower.Work {
 
         @Override
@@ -147,6 +155,7 @@ final class Guests implements Follower.Service {
 
         @Override
         public void close() {
+            fencing.end();
             alerts.end();
             service.close();
             reports.close(REPORTS_END_WITHIN);

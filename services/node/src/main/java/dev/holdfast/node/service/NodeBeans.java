@@ -5,6 +5,7 @@ import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.Access;
+import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.node.PoolHealth;
@@ -35,8 +36,12 @@ import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
 import dev.holdfast.node.alerts.AlertOrders;
 import dev.holdfast.node.disk.NodeDisks;
+import dev.holdfast.node.fence.FenceService;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumSettings;
+import dev.holdfast.recovery.fence.AgentDevices;
+import dev.holdfast.recovery.fence.AgentFinder;
+import dev.holdfast.recovery.fence.AgentShelf;
 import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.replication.zfs.PoolStatus;
 import dev.holdfast.replication.zfs.ZfsCommand;
@@ -229,11 +234,15 @@ final class NodeBeans {
             PoolWatch pool,
             HostWatch host,
             NodeDisks disks,
+            FenceService fencing,
             Tally tally) {
         Agent agent = new Agent(new Surroundings(
                 facts, clients, decoder, encoders.byService(), leaseClock, witnessClock, clockOrigin,
                 new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
-                tally.silences()::read));
+                (beat, offset) -> {
+                    fencing.heard(beat, offset);
+                    tally.silences().read(beat, offset);
+                }));
         host.onCarrierLoss(agent::beatEarly);
         return agent;
     }
@@ -255,11 +264,22 @@ final class NodeBeans {
         return new AlertOrders(config, folder);
     }
 
+    @Singleton
+    AgentShelf agentShelf() {
+        return new AgentShelf(AgentFinder.here());
+    }
+
     @Bean(preDestroy = "close")
     @Singleton
-    DecisionWatch decisionWatch(RecordDecoder decoder, Tally tally, AlertOrders alerts, IdsFirst ids) {
+    FenceService fenceService(AgentShelf shelf, NodeFolder folder) {
+        return new FenceService(new AgentDevices(shelf, FenceSecrets.of(folder)::read, AgentDevices.OWN_BMC));
+    }
+
+    @Bean(preDestroy = "close")
+    @Singleton
+    DecisionWatch decisionWatch(RecordDecoder decoder, Tally tally, AlertOrders alerts, FenceService fencing, IdsFirst ids) {
         Consumer<Decision> counting = tally::decided;
-        return new DecisionWatch(decoder, counting.andThen(alerts::see), ids::follow, System::nanoTime);
+        return new DecisionWatch(decoder, counting.andThen(fencing::see).andThen(alerts::see), ids::follow, System::nanoTime);
     }
 
     @Bean(preDestroy = "close")

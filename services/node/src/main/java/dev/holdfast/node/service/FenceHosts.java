@@ -1,0 +1,122 @@
+package dev.holdfast.node.service;
+
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.cluster.wire.Outcome;
+import dev.holdfast.cluster.wire.RequestClient;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.ClusterView;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.messaging.RecordEncoder;
+import dev.holdfast.node.agent.Agent;
+import dev.holdfast.node.agent.DecisionWatch;
+import dev.holdfast.node.fence.FenceHost;
+import dev.holdfast.schemas.TopicCatalogue;
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects power fencing to the log and to the lease of each incarnation. */
+@Singleton
+final class FenceHosts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FenceHosts.class);
+
+    private final NodeConfig config;
+    private final NodeFolder folder;
+    private final DecisionWatch log;
+    private final Optional<Agent> agent;
+    private final NodeBeans.Encoders encoders;
+
+    FenceHosts(
+            NodeConfig config, NodeFolder folder, DecisionWatch log, Optional<Agent> agent, NodeBeans.Encoders encoders) {
+        this.config = config;
+        this.folder = folder;
+        this.log = log;
+        this.agent = agent;
+        this.encoders = encoders;
+    }
+
+    /** @param armed whether the guard is armed: all that is known of the lease where heartbeat is another process */
+    FenceHost of(Incarnation incarnation, Producer<byte[], byte[]> producer, BooleanSupplier armed) {
+        return new Host(incarnation, producer, encoders.byService().apply("recovery"), armed);
+    }
+
+    /** That of one incarnation. */
+    private final class Host implements FenceHost {
+
+        private final Incarnation incarnation;
+        private final Producer<byte[], byte[]> producer;
+        private final RecordEncoder encoder;
+        private final BooleanSupplier armed;
+
+        Host(Incarnation incarnation, Producer<byte[], byte[]> producer, RecordEncoder encoder, BooleanSupplier armed) {
+            this.incarnation = incarnation;
+            this.producer = producer;
+            this.encoder = encoder;
+            this.armed = armed;
+        }
+
+        @Override
+        public String node() {
+            return config.node();
+        }
+
+        @Override
+        public Incarnation incarnation() {
+            return incarnation;
+        }
+
+        @Override
+        public boolean holdsLease() {
+            return agent.map(beating -> beating.leaseMargin().isPositive()).orElseGet(armed::getAsBoolean);
+        }
+
+        @Override
+        public Optional<ClusterSettings> settings() {
+            return log.cluster().map(ClusterView::settings);
+        }
+
+        @Override
+        public Map<String, NodeState> nodes() {
+            return log.nodes();
+        }
+
+        @Override
+        public void report(String about, Message report) {
+            send(encoder.record(TopicCatalogue.FENCE_REPORTS, about, (Record) report));
+        }
+
+        /** With access control no service may write commands: a voter does, once it knows who asks. */
+        @Override
+        public void ask(OperatorCommand command) {
+            ProducerRecord<byte[], byte[]> record = encoder.record(
+                    TopicCatalogue.OPERATOR_COMMANDS, command.request().target(), command);
+            if (!config.cluster().secure()) {
+                send(record);
+                return;
+            }
+            Outcome outcome = new RequestClient(config.cluster(), folder.secrets().of(ServiceName.RECOVERY)).submit(record);
+            if (!(outcome instanceof Outcome.Written)) {
+                LOG.warn("Cannot ask for the {}: {}", command.why(), outcome);
+            }
+        }
+
+        private void send(ProducerRecord<byte[], byte[]> record) {
+            producer.send(record, (written, failure) -> {
+                if (failure != null) {
+                    LOG.warn("Cannot write to {}: {}", record.topic(), failure.toString());
+                }
+            });
+        }
+    }
+}
