@@ -234,6 +234,7 @@ final class NodeBeans {
             PoolWatch pool,
             HostWatch host,
             NodeDisks disks,
+            HeldRoles roles,
             FenceService fencing,
             Tally tally) {
         Agent agent = new Agent(new Surroundings(
@@ -242,7 +243,7 @@ final class NodeBeans {
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.silences().read(beat, offset);
-                }));
+                }, roles::newest));
         host.onCarrierLoss(agent::beatEarly);
         return agent;
     }
