@@ -2,6 +2,7 @@ package dev.holdfast.lab.bench;
 
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.lab.bench.backup.BackupBenchCommand;
+import dev.holdfast.lab.bench.decide.DecideCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         description = "Run the benchmarks of docs/benchmarks.md.",
         subcommands = {FailoverCommand.class, ReplicationCommand.class, ReplaySpeedCommand.class,
-            SoakCommand.class, BackupBenchCommand.class},
+            SoakCommand.class, BackupBenchCommand.class, DecideCommand.class, PausesCommand.class},
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 3 --profile fast   measure failover time",
