@@ -1,8 +1,8 @@
 package dev.holdfast.core.decide;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 
 /** All quorum arithmetic of Holdfast. */
 public final class Majority {
@@ -34,10 +34,8 @@ public final class Majority {
      * @return zero if fewer than K have testified
      */
     public static Duration provenByWitnesses(Collection<Duration> proven) {
-        return proven.stream()
-                .sorted(Comparator.reverseOrder())
-                .skip(WITNESSES - 1L)
-                .findFirst()
-                .orElse(Duration.ZERO);
+        Duration[] sorted = proven.toArray(new Duration[0]);
+        Arrays.sort(sorted);
+        return sorted.length < WITNESSES ? Duration.ZERO : sorted[sorted.length - WITNESSES];
     }
 }

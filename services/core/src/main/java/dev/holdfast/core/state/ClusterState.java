@@ -4,6 +4,7 @@ import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -115,6 +116,11 @@ public record ClusterState(
     /** Names of the guests that may have a step to take even if all is well with their node, in order. */
     public List<String> unsettledGuests() {
         return table().unsettled();
+    }
+
+    /** The guests with a timer that a heartbeat of that voter may change: all of them, or none. */
+    Collection<GuestState> guestsToTime(String voter, Incarnation incarnation) {
+        return table().quotes().allQuote(voter, incarnation) ? List.of() : guests.values();
     }
 
     private GuestTable table() {

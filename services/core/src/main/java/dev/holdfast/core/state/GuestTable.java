@@ -16,11 +16,13 @@ import java.util.Set;
  */
 final class GuestTable extends AbstractMap<String, GuestState> implements SortedTree.Holder<GuestState> {
 
-    private static final GuestTable EMPTY = new GuestTable(SortedTree.empty(), SortedTree.empty(), SortedTree.empty(), 0);
+    private static final GuestTable EMPTY =
+            new GuestTable(SortedTree.empty(), SortedTree.empty(), SortedTree.empty(), QuoteCounts.NONE, 0);
 
     private final SortedTree<GuestState> guests;
     private final SortedTree<Share> shares;
     private final SortedTree<Boolean> unsettled;
+    private final QuoteCounts quotes;
     private final int backedUp;
 
     /**
@@ -55,10 +57,12 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
         }
     }
 
-    private GuestTable(SortedTree<GuestState> guests, SortedTree<Share> shares, SortedTree<Boolean> unsettled, int backedUp) {
+    private GuestTable(
+            SortedTree<GuestState> guests, SortedTree<Share> shares, SortedTree<Boolean> unsettled, QuoteCounts quotes, int backedUp) {
         this.guests = guests;
         this.shares = shares;
         this.unsettled = unsettled;
+        this.quotes = quotes;
         this.backedUp = backedUp;
     }
 
@@ -93,6 +97,7 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
                 next,
                 takeSameRoom(before, after) ? shares : sharesAfter(before, after),
                 open,
+                quotes.after(before, after),
                 backedUp - backupsOf(before) + backupsOf(after));
     }
 
@@ -167,6 +172,10 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
 
     List<String> unsettled() {
         return unsettled.keyList();
+    }
+
+    QuoteCounts quotes() {
+        return quotes;
     }
 
     boolean hasBackups() {

@@ -3,6 +3,8 @@ package dev.holdfast.core.state;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -40,10 +42,14 @@ public record LogTimer(long since, Map<String, Quote> quotes) {
 
     /** Log time that has passed, by the newest beats of these nodes. */
     public Duration elapsed(Map<String, NodeState> nodes) {
-        return Majority.provenByWitnesses(quotes.entrySet().stream()
-                .filter(entry -> nodes.get(entry.getKey()).isCurrent(entry.getValue().incarnation()))
-                .map(entry -> nodes.get(entry.getKey()).sentAt().minus(entry.getValue().first()))
-                .toList());
+        List<Duration> proven = new ArrayList<>(quotes.size());
+        for (Map.Entry<String, Quote> entry : quotes.entrySet()) {
+            NodeState voter = nodes.get(entry.getKey());
+            if (voter.isCurrent(entry.getValue().incarnation())) {
+                proven.add(voter.sentAt().minus(entry.getValue().first()));
+            }
+        }
+        return Majority.provenByWitnesses(proven);
     }
 
     public boolean hasPassed(Duration wait, Map<String, NodeState> nodes) {
