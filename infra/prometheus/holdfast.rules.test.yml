@@ -23,6 +23,27 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS) or vector(0)', eval_time: 14m, exp_samples: [{labels: '{}', value: 0}]}
 
+  - name: a live node needs one usable fence level
+    interval: 15s
+    input_series:
+      - {series: 'holdfast_quorate{node="b",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_node_state{node="a",state="live",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_node_state{node="b",state="live",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_node_state{node="c",state="live",instance="b:19095"}', values: '0x80'}
+      - {series: 'holdfast_fence_level_ok{node="a",level="bmc",instance="b:19095"}', values: '0x80'}
+      - {series: 'holdfast_fence_level_ok{node="b",level="bmc",instance="b:19095"}', values: '0x80'}
+      - {series: 'holdfast_fence_level_ok{node="b",level="pdu",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_fence_level_ok{node="c",level="bmc",instance="b:19095"}', values: '0x80'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: HoldfastNoUsableFenceLevel}
+      - eval_time: 16m
+        alertname: HoldfastNoUsableFenceLevel
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: Node a has no usable fence level. Only its silence would fence it.
+              action: holdfast fence check a
+
   - name: a node that is pulled is suspect, then fenced, by the word of those that are quorate
     interval: 15s
     input_series:

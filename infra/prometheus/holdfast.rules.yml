@@ -61,6 +61,15 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} is fenced. Its guests run elsewhere, and one more failure may stop them."
           action: "holdfast why {{ $labels.node }}; repair it and start it again"
+      - alert: HoldfastNoUsableFenceLevel
+        expr: >-
+          max by (node) (holdfast_fence_level_ok and on (instance) (holdfast_quorate == 1)) == 0
+          and on (node) (holdfast:node_state:max{state="live"} == 1)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has no usable fence level. Only its silence would fence it."
+          action: "holdfast fence check {{ $labels.node }}"
       - alert: HoldfastNodeLapsesAgainAndAgain
         expr: max by (node) (increase(holdfast_lapse_total[15m])) >= 2
         labels: {severity: warning}

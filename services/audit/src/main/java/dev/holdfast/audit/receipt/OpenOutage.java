@@ -7,6 +7,7 @@ import dev.holdfast.audit.receipt.Receipt.Phase;
 import dev.holdfast.audit.receipt.Receipt.Proof;
 import dev.holdfast.audit.receipt.Receipt.Step;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
@@ -98,6 +99,8 @@ final class OpenOutage {
         Event event = line.decision().event();
         switch (event) {
             case NodeSuspected suspected when isFrom(suspected.node()) -> ends(Step.SUSPECTED, line);
+            case FenceEvent.FenceNode order when fence == null && ended == null -> ends(Step.CUT_ORDERED, line);
+            case FenceEvent.PowerReadOff off when fence == null && ended == null -> ends(Step.POWER_OFF, line);
             case NodeFenced node when isFrom(node.node()) && node.incarnation().equals(from.incarnation()) -> {
                 fence = line;
                 fenced = before.node(node.node());

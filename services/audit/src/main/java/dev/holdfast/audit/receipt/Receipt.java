@@ -1,6 +1,7 @@
 package dev.holdfast.audit.receipt;
 
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
@@ -8,6 +9,7 @@ import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An outage of a guest from its beginning to the first answer, with everything that led from one to the other. Durations
@@ -55,6 +57,10 @@ public record Receipt(
     /** What a phase ended with. */
     public enum Step {
         SUSPECTED,
+        /** Another node was ordered to cut its node's power. */
+        CUT_ORDERED,
+        /** That node read the power as off. */
+        POWER_OFF,
         FENCED,
         /** Without a fence: by a newer incarnation of its node, or a power-off. */
         RULED_OUT,
@@ -140,6 +146,24 @@ public record Receipt(
     /** Whether it was rehearsed. */
     public boolean isDrill() {
         return asked != null && asked.drill();
+    }
+
+    /** When that phase ended; empty if it has no such phase. */
+    public Optional<Duration> until(Step step) {
+        return phases.stream().filter(phase -> phase.step() == step).findFirst().map(Phase::until);
+    }
+
+    /** The guest's own start, from its running process to its first answer; null if the journal does not tell. */
+    public Duration ownStart() {
+        return until(Step.STARTED).map(outage::minus).filter(took -> !took.isNegative()).orElse(null);
+    }
+
+    /** The word of the fence agent by which its node was fenced; empty if it was fenced otherwise, or not at all. */
+    public Optional<PowerReadOff> powerCut() {
+        return phases.stream()
+                .filter(phase -> phase.step() == Step.POWER_OFF && proof.rule() == Rule.POWER_OFF)
+                .findFirst()
+                .map(phase -> (PowerReadOff) phase.line().decision().event());
     }
 
     /** Number of the decision that ended it: the name of the receipt. */

@@ -5,6 +5,9 @@ import dev.holdfast.core.decide.DecisionMaker;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.JournalEntry.JournalDecision;
+import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
@@ -13,11 +16,14 @@ import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -71,7 +77,24 @@ final class SupposedWorld {
         Turn turn = new Turn(before.with(settings(before), nodes), input(before, recorded.input()));
         STAGES.forEach(stage -> stage.run(turn));
         nodes = turn.state().nodes();
-        return turn.decisions();
+        List<Decision> decisions = new ArrayList<>(turn.decisions());
+        cutAsRecorded(recorded).ifPresent(decisions::add);
+        return decisions;
+    }
+
+    /** A power cut happened, and the silence after it is its effect: no supposition moves it. Returns the fence if it is news here. */
+    private Optional<Decision> cutAsRecorded(Past.Turn recorded) {
+        for (JournalDecision decided : recorded.decisions()) {
+            if (decided.decision().event() instanceof NodeEvent.NodeFenced fenced
+                    && decided.decision().cause().rule() == Rule.POWER_OFF
+                    && nodes.get(fenced.node()) instanceof NodeState node
+                    && fenced.incarnation().equals(node.incarnation())
+                    && node.liveness() != Liveness.FENCED) {
+                resume(recorded.after(), recorded.after().node(fenced.node()));
+                return Optional.of(decided.decision());
+            }
+        }
+        return Optional.empty();
     }
 
     /** From now on the node is as it was recorded: what was supposed of it is over. */

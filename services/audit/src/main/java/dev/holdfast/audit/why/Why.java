@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.WhyNot;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.NodeEvent;
@@ -278,6 +279,7 @@ public final class Why {
         List<Decision> chain = new ArrayList<>();
         if (decision.event() instanceof NodeEvent.NodeFenced fenced) {
             suspicionOf(decision, fenced).ifPresent(chain::add);
+            chain.addAll(CutChain.before(decision, fenced, all));
             chain.add(decision);
             Set<String> guests = new TreeSet<>();
             for (Decision later : all) {
@@ -289,6 +291,8 @@ public final class Why {
                 }
             }
             guests.forEach(guest -> chain.addAll(untilWell(decision, guest)));
+        } else if (decision.event() instanceof FenceEvent event) {
+            chain.addAll(CutChain.around(decision, event, all));
         } else if (decision.event() instanceof BackupEvent) {
             chain.addAll(BackupChain.around(decision, all));
         } else if (decision.event() instanceof GuestEvent guest) {

@@ -10,6 +10,7 @@ import dev.holdfast.core.decide.WhyNot;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.journal.CutFacts;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.journal.WhyAnswer;
 import dev.holdfast.view.output.Fields;
@@ -91,6 +92,7 @@ public final class WhyCommand extends Verb implements TopCommand {
         }
         return fields.and("refused", explanation.refused().stream().map(WhyCommand::fields).toList())
                 .and("chain", explanation.chain().stream().map(WhyCommand::fields).toList())
+                .and("powerCut", CutFacts.of(explanation).map(CutFacts::fields).orElse(null))
                 .and("standing", explanation.standing());
     }
 

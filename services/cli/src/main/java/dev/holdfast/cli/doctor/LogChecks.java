@@ -73,6 +73,7 @@ final class LogChecks {
             checks.add(settings(node));
             checks.add(clock(node));
             pool(state.node(node)).ifPresent(checks::add);
+            FenceChecks.of(state.settings(), state.node(node), health).ifPresent(checks::add);
         }
         for (GuestState guest : state.guests().values()) {
             checks.add(guest(guest));

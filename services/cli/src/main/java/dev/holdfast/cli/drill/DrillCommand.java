@@ -14,6 +14,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
@@ -167,7 +168,12 @@ public final class DrillCommand extends Verb implements TopCommand {
         Duration fenced = state.settings().timing().silenceUntilFenced();
         stage.say(node + " will lose power and be fenced about " + Span.of(fenced) + " later (profile "
                 + state.settings().timing().profile() + ")" + (hit.isEmpty() ? "; no guest runs there" : ""));
-        hit.forEach(guest -> stage.say(guest.name() + " will be down for " + Expected.ofPull(stage.access(), guest.name(), fenced)
+        boolean isCut = !hit.isEmpty() && PowerWords.canBeCut(state.settings(), state.node(node));
+        if (isCut) {
+            stage.say("Power fencing fences it sooner, if a fence device of " + node + " still answers");
+        }
+        hit.forEach(guest -> stage.say(guest.name() + " will be down for " + (isCut ? "up to " : "")
+                + Expected.ofPull(stage.access(), guest.name(), fenced)
                 + ". Data written after its newest replica will be lost"));
         if (check) {
             return checked(DrillRule.againstPulling(state, state.node(node), maxLoss));

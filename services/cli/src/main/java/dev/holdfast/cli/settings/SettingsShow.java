@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             "  silenceUntilFenced    time without a heartbeat until a node is fenced: T = lease + wd + margin",
             "  witnessedUntilFenced  T plus the worst clock drift (rho); two other nodes must measure this much silence",
             "  toleratedLogStall     how long Kafka may stall before healthy nodes lose their leases",
+            "  patience              with power fencing, the silence after which a suspect node loses its power; see 'fence list'",
             "  runs                  the timing that a node uses; fencing uses the longest it reported since it joined",
         },
         footerHeading = "%nExamples:%n",

@@ -2,6 +2,7 @@ package dev.holdfast.cli.support;
 
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.guest.Passwords;
@@ -31,7 +32,7 @@ final class SecretSources {
 
     private SecretSources() {}
 
-    /** The passwords of the cluster's users, the secrets of alerts and backups, and those in the files that the environment names. */
+    /** The passwords of the cluster's users, the secrets of alerts, backups and fencing, and those that the environment names. */
     static List<String> ofMachine(ClusterFolder folder, Map<String, String> environment) {
         List<String> found = new ArrayList<>();
         try (DirectoryStream<Path> files =
@@ -42,6 +43,7 @@ final class SecretSources {
         }
         LocalFiles.nodesIn(folder).forEach(node -> found.addAll(new ReceiversFile(folder.node(node)).secrets()));
         LocalFiles.nodesIn(folder).forEach(node -> found.addAll(TargetFile.secretsOn(folder.node(node))));
+        LocalFiles.nodesIn(folder).forEach(node -> found.addAll(ofFencing(FenceSecrets.of(folder.node(node)))));
         read(environment.get("HOLDFAST_PASSWORD_FILE")).ifPresent(found::add);
         read(environment.get(RegistryAccess.VARIABLE))
                 .map(SecretSources::ofRegistryFile)
@@ -69,6 +71,16 @@ final class SecretSources {
                 .forEach(value ->
                         read(value.substring(Passwords.IN_FILE.length())).ifPresent(found::add));
         return found;
+    }
+
+    private static List<String> ofFencing(FenceSecrets secrets) {
+        try {
+            return secrets.names().stream()
+                    .flatMap(name -> read(secrets.file(name).toString()).stream())
+                    .toList();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
     }
 
     private static List<String> ofRegistryFile(String text) {

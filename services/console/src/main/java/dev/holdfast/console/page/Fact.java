@@ -1,9 +1,11 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.overview.GuestLines;
@@ -11,6 +13,7 @@ import dev.holdfast.view.overview.Overview;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A line on the page of a guest or a node. */
@@ -54,12 +57,19 @@ public record Fact(String name, String value) {
     static List<Fact> of(NodeState node) {
         return present(
                 new Fact("guard", node.guardKind()),
+                new Fact("fence levels", levels(node)),
                 new Fact(
                         "incarnation",
                         node.incarnation() == null ? "" : node.incarnation().toString()),
                 new Fact(
                         "pool",
                         node.poolVerdict() == null ? "" : node.poolVerdict().says()));
+    }
+
+    private static String levels(NodeState node) {
+        return NodeFencing.of(node).levels().entrySet().stream()
+                .map(level -> level.getKey() + (FenceFindings.works(node.name(), level.getValue()) ? " (usable)" : " (not usable)"))
+                .collect(Collectors.joining(", "));
     }
 
     private static String backup(BackupPolicy policy) {

@@ -2,6 +2,7 @@ package dev.holdfast.console.page;
 
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.overview.GuestPlace;
 import dev.holdfast.view.overview.NodeLines;
 import dev.holdfast.view.overview.Overview;
@@ -37,7 +38,7 @@ public record NodeRow(
                 node.name(),
                 state(node).in(situation),
                 node.isLive(),
-                Stream.of(votes ? null : "no voter", node.whyNoGuests())
+                Stream.of(votes ? null : "no voter", PowerWords.now(node), node.whyNoGuests())
                         .filter(Objects::nonNull)
                         .collect(Collectors.joining(", ")),
                 heartbeat.map(situation::counted).orElse(null),

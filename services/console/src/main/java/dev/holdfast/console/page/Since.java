@@ -2,6 +2,7 @@ package dev.holdfast.console.page;
 
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.health.Finding;
@@ -62,6 +63,7 @@ final class Since {
                     NodeEvent.MaintenanceBegun _,
                     NodeEvent.NodeShuttingDown _ -> Finding.Area.NODE;
             case NodeEvent.NodeJoined _ -> Finding.Area.GUARD;
+            case FenceEvent.FenceLevelJudged _, FenceEvent.FenceLevelStale _, FenceEvent.PowerLeftOff _ -> Finding.Area.FENCING;
             case NodeEvent.PoolChanged _ -> Finding.Area.POOL;
             case GuestEvent.GuestErrored _, GuestEvent.GuestWaiting _, GuestEvent.GuestUnanswering _ ->
                 Finding.Area.GUEST;

@@ -27,14 +27,16 @@ public record TroubleId(Kind kind, String name) {
         /** A guest's replication is paused or makes no snapshots. */
         REPLICATION,
         /** A guest's backups are late, fail, are not proven or can be deleted. */
-        BACKUP
+        BACKUP,
+        /** A node has no usable fence level, or is not switched on again. */
+        FENCING
     }
 
     /** What a person claims who works on it. */
     public Subject subject() {
         return switch (kind) {
             case CLUSTER -> Subject.CLUSTER;
-            case NODE, GUARD, POOL, COPIES -> Subject.node(name);
+            case NODE, GUARD, POOL, COPIES, FENCING -> Subject.node(name);
             case GUEST, REPLICATION, BACKUP -> name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
         };
     }
@@ -49,6 +51,7 @@ public record TroubleId(Kind kind, String name) {
             case GUARD -> "the guard of node " + name;
             case POOL -> "the pool of node " + name;
             case COPIES -> "the copies on node " + name;
+            case FENCING -> "the power fencing of node " + name;
             case GUEST -> guest;
             case REPLICATION -> "the replication of " + guest;
             case BACKUP -> "the backups of " + guest;

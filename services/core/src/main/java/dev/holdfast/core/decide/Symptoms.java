@@ -41,6 +41,9 @@ final class Symptoms {
     private static final Duration LONG = Duration.ofMinutes(5);
     /** A backup that failed has been tried on other nodes by then. */
     private static final Duration RETRIED = Duration.ofMinutes(15);
+    /** The first tests of new fence levels are over by then. */
+    private static final Duration SET_UP = Duration.ofMinutes(15);
+
     /** For so long the late copies of a node that is back are part of its trouble. */
     private static final Duration CATCH_UP = Duration.ofMinutes(5);
 
@@ -136,6 +139,8 @@ final class Symptoms {
                     new TroubleId(Kind.POOL, node.name()),
                     AlertWords.pool(node, finding.fails()),
                     finding.fails() ? Duration.ZERO : USUAL);
+        } else if (finding.area() == Finding.Area.FENCING) {
+            add(new TroubleId(Kind.FENCING, node.name()), finding.says(), node.isLive() ? SET_UP : Duration.ZERO);
         } else if (!node.isLive()) {
             add(new TroubleId(Kind.NODE, node.name()), AlertWords.node(state, node), graceOf(node.liveness()));
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.message.ClusterSettings;
@@ -147,8 +148,9 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                     advice(node)));
         } else if (node.closed() != null) {
             findings.add(Finding.warning(Area.NODE, name, "Node " + name + " takes no guests: it is " + node.closed(),
-                    "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
+                    NodeFencing.of(node).closed() != null ? "" : "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
         }
+        findings.addAll(FenceFindings.of(state.settings(), node));
         if (node.isLive() && !node.hasGuard()) {
             findings.add(Finding.failure(Area.GUARD, name, "Node " + name + " takes no guests: it has no guard",
                     "see its logs/guard.log; until it has one, only 'fence confirm' proves that it is off"));
@@ -172,6 +174,9 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
     }
 
     private static String advice(NodeState node) {
+        if (node.liveness() == Liveness.FENCED && NodeFencing.of(node).off() != null) {
+            return "its power may be off: see 'fence list'; to switch it on now, run 'fence on " + node.name() + "'";
+        }
         return switch (node.liveness()) {
             case ABSENT, STOPPED -> "start it";
             case SUSPECT, LAPSED -> "check the machine; it may come back by itself";

@@ -35,7 +35,9 @@ public record Finding(Area area, String subject, boolean fails, String says, Str
         /** The copies of a guest's volume. */
         COPIES,
         /** A guest's backups, their proofs and their target. */
-        BACKUP
+        BACKUP,
+        /** The devices that cut the power of a node. */
+        FENCING
     }
 
     public Finding {

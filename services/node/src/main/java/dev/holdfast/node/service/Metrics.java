@@ -1,5 +1,8 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.health.FenceFindings;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.state.ClusterView;
@@ -177,6 +180,12 @@ final class Metrics implements AutoCloseable {
     }
 
     private void fencing() {
+        Map<Tags, Double> levels = new HashMap<>();
+        sources.cluster().map(ClusterView::settings).map(ClusterSettings::fencing).ifPresent(set -> sources.nodes().forEach(each ->
+                set.levelsOf(each.name()).forEach(level -> levels.put(
+                        Tags.of("node", each.name(), "level", level.name()),
+                        flag(FenceFindings.works(each.name(), NodeFencing.of(each).level(level)))))));
+        gauge("holdfast_fence_level_ok", "1 if the fence level is tested, and another node last read its power as on.", levels);
         Map<Tags, Double> silences = new HashMap<>();
         Map<String, Duration> longest = tally.silences().all();
         sources.nodes().stream()

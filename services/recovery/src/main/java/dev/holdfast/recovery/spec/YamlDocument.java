@@ -19,13 +19,18 @@ final class YamlDocument {
 
     /** The root of the document, or empty with the problem collected. */
     static Optional<Node> parse(String file, String text, int mostCharacters, Problems problems) {
+        return parse(file, text, mostCharacters, "infra/examples/guest.yaml", problems);
+    }
+
+    /** @param example the file to begin with, for a document that is empty */
+    static Optional<Node> parse(String file, String text, int mostCharacters, String example, Problems problems) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file).setCodePointLimit(mostCharacters).setMaxAliasesForCollections(10).build();
         try {
             Optional<Node> root = new Compose(settings).composeString(text);
             root.ifPresentOrElse(
                     node -> problems.locate("", YamlSection.lineOf(node)),
-                    () -> problems.addAt(0, "", null, "is empty: begin with infra/examples/guest.yaml"));
+                    () -> problems.addAt(0, "", null, "is empty: begin with " + example));
             return root;
         } catch (MarkedYamlEngineException broken) {
             int line = broken.getProblemMark().map(Mark::getLine).orElse(-1) + 1;

@@ -166,6 +166,24 @@ final class YamlSection {
         return List.copyOf(fields.keySet());
     }
 
+    /** The field as the file spells it, in whichever case and with or without - and _; that spelling if it is missing. */
+    String spelled(String field) {
+        return fields.containsKey(field) ? field : fields.keySet().stream()
+                .filter(name -> name.replaceAll("[-_]", "").equalsIgnoreCase(field))
+                .findFirst()
+                .orElse(field);
+    }
+
+    boolean isList(String field) {
+        return fields.get(field) instanceof SequenceNode;
+    }
+
+    /** Whether the field is missing or has no value. It counts as known. */
+    boolean lacks(String field) {
+        Node node = ask(field);
+        return node == null || node.getTag().equals(Tag.NULL);
+    }
+
     /** Where it stands in the file, as problems name it. */
     String path() {
         return path;

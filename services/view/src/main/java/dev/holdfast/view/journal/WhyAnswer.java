@@ -7,6 +7,7 @@ import dev.holdfast.audit.why.Why;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.event.Rule;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Span;
 import java.time.ZoneId;
@@ -87,6 +88,7 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
                 "rule",
                 decision.cause().rule() + ": " + RuleWords.of(decision.cause().rule())));
         facts.add(new Fact("input", decision.cause().input() + ": " + main.input()));
+        CutFacts.of(explanation).ifPresent(cut -> facts.addAll(cut.facts()));
         List<Evidence> evidence = decision.cause().evidence();
         for (Evidence each : evidence) {
             facts.add(new Fact(
@@ -95,7 +97,7 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
                             + each.baseOffset() + " and " + each.offset() + " confirm " + Span.of(each.proven())
                             + " of the silence"));
         }
-        if (main.needed() != null && !evidence.isEmpty()) {
+        if (main.needed() != null && !evidence.isEmpty() && decision.cause().rule() != Rule.POWER_OFF) {
             String proven = Span.of(Majority.provenByWitnesses(
                     evidence.stream().map(Evidence::proven).toList()));
             facts.add(new Fact(

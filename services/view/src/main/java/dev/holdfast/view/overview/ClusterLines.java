@@ -36,7 +36,8 @@ public final class ClusterLines {
                 : ": " + state.liveVoters() + " of " + settings.voters().size() + " voters "
                         + (health.isCurrent() ? "" : "were ") + "live, profile "
                         + settings.timing().profile() + " (fenced after "
-                        + Span.of(settings.timing().silenceUntilFenced()) + "), settings v" + settings.version()
+                        + Span.of(settings.timing().silenceUntilFenced())
+                        + (settings.fencing() == null ? "" : ", sooner by a power cut") + "), settings v" + settings.version()
                         + ", log offset " + state.logOffset() + ", " + state.decisions() + " decisions"));
         return lines;
     }

@@ -3,6 +3,7 @@ package dev.holdfast.view.overview;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.Span;
@@ -52,7 +53,8 @@ public final class NodeLines {
 
     private static String state(Overview overview, NodeState node) {
         String liveness = (node.isLive() && !overview.isCurrent() ? "was " : "") + node.liveness().name().toLowerCase(Locale.ROOT)
-                + (isVoter(overview, node) ? "" : ", no voter");
+                + (isVoter(overview, node) ? "" : ", no voter")
+                + (PowerWords.now(node) == null ? "" : ", " + PowerWords.now(node));
         return node.whyNoGuests() == null ? liveness : liveness + ", " + node.whyNoGuests();
     }
 
@@ -114,6 +116,7 @@ public final class NodeLines {
                 .and("whyNoGuests", node.whyNoGuests())
                 .and("pool", pool(newest(overview, node), node.poolStanding()))
                 .and("settingsVersion", beat.map(found -> found.beat().settingsVersion()).orElse(node.settingsVersion()))
+                .and("power", PowerWords.fields(node))
                 .and("running", runs(overview, node));
     }
 }

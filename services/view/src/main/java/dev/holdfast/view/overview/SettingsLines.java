@@ -5,6 +5,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.OutputFormat;
@@ -40,7 +41,9 @@ public final class SettingsLines {
                 .and("voters", settings.voters())
                 .and("nonVoters", settings.nonVoters().stream().map(NonVoter::name).toList());
         fields(settings.timing()).map().forEach(fields::and);
-        return fields.and("coldStartWait", settings.coldStartWait()).and("suspectRounds", settings.suspectRounds());
+        fields.and("coldStartWait", settings.coldStartWait()).and("suspectRounds", settings.suspectRounds());
+        PowerWords.fields(settings).map().forEach(fields::and);
+        return fields;
     }
 
     /** Prints one value after the other, or all of them as one line of JSON. */

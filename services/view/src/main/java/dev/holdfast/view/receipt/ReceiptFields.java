@@ -3,6 +3,7 @@ package dev.holdfast.view.receipt;
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.view.output.Fields;
@@ -31,6 +32,8 @@ public final class ReceiptFields {
                 .and("silentMs", receipt.silent())
                 .and("livedOnMs", receipt.livedOn())
                 .and("phases", receipt.phases().stream().map(ReceiptFields::phase).toList())
+                .and("ownStartMs", receipt.ownStart())
+                .and("powerCut", receipt.powerCut().map(ReceiptFields::powerCut).orElse(null))
                 .and("dataLossMs", receipt.loss().window())
                 .and("snapshot", snapshot(receipt.loss()))
                 .and("intervalMs", receipt.loss().interval())
@@ -46,6 +49,10 @@ public final class ReceiptFields {
                 .and("kept", kept(receipt.kept()))
                 .and("whole", receipt.whole())
                 .and("decisions", receipt.decisions().stream().map(ReceiptFields::line).toList());
+    }
+
+    private static Fields powerCut(PowerReadOff off) {
+        return Fields.of("order", off.order()).and("by", off.by()).and("level", off.level()).and("tookMs", off.took());
     }
 
     private static Fields runner(Runner runner) {

@@ -146,6 +146,9 @@ public final class ReceiptPage {
                     ReceiptWords.after(phase.until()), words.time(phase.line().at()));
         }
         add("</table>\n<p class=\"note\">%s</p>\n", ReceiptWords.clocks());
+        if (receipt.ownStart() != null) {
+            add("<p class=\"note\">The guest's own start took %s.</p>\n", ReceiptWords.ownStart(receipt));
+        }
         if (!receipt.whole()) {
             add("<p>The start of this outage is no longer in the journal and is not shown.</p>\n");
         }

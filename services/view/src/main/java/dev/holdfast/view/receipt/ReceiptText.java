@@ -33,6 +33,9 @@ public final class ReceiptText {
                     ReceiptWords.after(phase.until()), words.time(phase.line().at()),
                     ReceiptWords.meaning(receipt, phase.step())));
         }
+        if (receipt.ownStart() != null) {
+            field(lines, "own start", ReceiptWords.ownStart(receipt));
+        }
         field(lines, "data lost", ReceiptWords.loss(receipt) + ". " + ReceiptWords.lossMeans(receipt));
         if (receipt.loss().snapshot() != null) {
             field(lines, "  snapshot", receipt.loss().name() + ", GUID " + receipt.loss().guid() + ", of "

@@ -4,6 +4,9 @@ import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipt.Kind;
 import dev.holdfast.audit.receipt.Receipt.Step;
 import dev.holdfast.audit.why.RuleWords;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.Timing;
@@ -77,6 +80,8 @@ public final class ReceiptWords {
     static String step(Step step) {
         return switch (step) {
             case SUSPECTED -> "suspected";
+            case CUT_ORDERED -> "cut order";
+            case POWER_OFF -> "power off";
             case FENCED -> "fenced";
             case RULED_OUT -> "ruled out";
             case STOPPED -> "stopped";
@@ -93,6 +98,15 @@ public final class ReceiptWords {
         String to = "node " + receipt.to().node();
         return switch (step) {
             case SUSPECTED -> "the other nodes noticed that " + from + " was silent";
+            case CUT_ORDERED -> {
+                FenceNode order = (FenceNode) eventOf(receipt, step);
+                yield "node " + order.by() + " got order " + order.order() + " to cut the power of " + from + " by "
+                        + String.join(", then ", order.levels()) + (receipt.powerCut().isEmpty() ? "; it gave no proof in time" : "");
+            }
+            case POWER_OFF -> {
+                PowerReadOff off = (PowerReadOff) eventOf(receipt, step);
+                yield "node " + off.by() + " read the power as off over " + off.level() + "; the agent took " + Span.of(off.took());
+            }
             case FENCED -> from + " was fenced: nothing could run there any more";
             case RULED_OUT -> "the guest could no longer be running on " + from;
             case STOPPED -> receipt.kind() == Kind.MOVE ? "it was stopped cleanly on " + from : "it had ended on " + from;
@@ -101,6 +115,17 @@ public final class ReceiptWords {
             case STARTED -> "its process ran on " + to;
             case ANSWERED -> "its service answered on " + to;
         };
+    }
+
+    private static Event eventOf(Receipt receipt, Step step) {
+        return receipt.phases().stream().filter(phase -> phase.step() == step).findFirst().orElseThrow().line().decision().event();
+    }
+
+    /** How much of the outage the guest took for itself; null if that is not known. */
+    static String ownStart(Receipt receipt) {
+        Duration own = receipt.ownStart();
+        return own == null ? null : Span.of(own) + " from its process to its first answer; the " + Span.of(receipt.outage().minus(own))
+                + " before that were the cluster's";
     }
 
     /** How long nobody was served, large. */
@@ -173,7 +198,9 @@ public final class ReceiptWords {
 
     /** The rule in words. */
     static String rule(Receipt receipt) {
-        return rule(receipt.proof().rule());
+        return receipt.powerCut()
+                .map(off -> "node " + off.by() + " cut the power of its node and read it back as off")
+                .orElseGet(() -> rule(receipt.proof().rule()));
     }
 
     static String rule(Rule rule) {

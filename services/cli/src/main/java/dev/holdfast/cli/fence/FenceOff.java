@@ -1,0 +1,54 @@
+package dev.holdfast.cli.fence;
+
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Cuts the power of a node by hand. */
+@Command(
+        name = "off",
+        description = {
+            "Cut the power of a node.",
+            "Another node cuts it by a tested level. The node stays off until 'fence on'.",
+            "Refused while guests may run there. To turn power fencing itself off, use 'fence unset'.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast fence off a --why 'it hangs'",
+            "  ./holdfast fence off a --with-guests",
+        })
+public final class FenceOff extends FenceVerb {
+
+    @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
+    private String node;
+
+    @Option(names = "--with-guests", description = "Also if guests run there. They fail over, and lose what was not replicated.")
+    private boolean withGuests;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            defaultValue = "5m",
+            converter = DurationOption.class,
+            description = "How long to wait for the result. The cluster goes on after that. Default: ${DEFAULT-VALUE}")
+    private Duration wait;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        knownNode(node);
+        try (ClusterAccess access = access()) {
+            levelsOf(stateOf(new StateReader(access)), node);
+            return follow(access, change, new OperatorCommand.CutPower(node, withGuests), wait);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.holdfast.cli.fence;
+
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Switches a node on by hand. */
+@Command(
+        name = "on",
+        description = {
+            "Switch the power of a node on.",
+            "After a cut, this waits until no fence agent can switch the node off any more.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast fence on a",
+        })
+public final class FenceOn extends FenceVerb {
+
+    @Parameters(paramLabel = "NODE", description = "The node to switch on.")
+    private String node;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            converter = DurationOption.class,
+            description = "How long to wait for the result. The cluster goes on after that. Default: ${DEFAULT-VALUE}")
+    private Duration wait;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        knownNode(node);
+        try (ClusterAccess access = access()) {
+            levelsOf(stateOf(new StateReader(access)), node);
+            return follow(access, change, new OperatorCommand.RestorePower(node), wait);
+        }
+    }
+}

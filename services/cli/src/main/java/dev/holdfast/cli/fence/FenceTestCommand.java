@@ -1,0 +1,62 @@
+package dev.holdfast.cli.fence;
+
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The real test of a level. */
+@Command(
+        name = "test",
+        description = {
+            "Test a fence level by cutting the power of a node.",
+            "Moves the guests away, cuts the power, sees the node fall silent, switches it on and waits until it joins.",
+            "A level is used only once it is tested. Every voter must be live.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast fence test a",
+            "  ./holdfast fence test a --level pdu",
+        })
+public final class FenceTestCommand extends FenceVerb {
+
+    @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
+    private String node;
+
+    @Option(names = "--level", paramLabel = "NAME", description = "The level to test. Default: the node's first")
+    private String level;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            defaultValue = "30m",
+            converter = DurationOption.class,
+            description = "How long to wait for the result. The cluster goes on after that. Default: ${DEFAULT-VALUE}")
+    private Duration wait;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        knownNode(node);
+        try (ClusterAccess access = access()) {
+            List<String> names = levelsOf(stateOf(new StateReader(access)), node).stream().map(FenceLevel::name).toList();
+            String chosen = names.stream()
+                    .filter(name -> level == null || name.equalsIgnoreCase(level))
+                    .findFirst()
+                    .orElseThrow(() ->
+                            Failure.badInput("--level '" + level + "': the levels of " + node + " are " + String.join(", ", names)));
+            return follow(access, change, new OperatorCommand.TestFencing(node, chosen), wait);
+        }
+    }
+}
