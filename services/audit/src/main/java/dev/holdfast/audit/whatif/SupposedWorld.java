@@ -146,7 +146,7 @@ final class SupposedWorld {
 
     private Timing supposedFor(Timing recorded) {
         Timing timing = supposition.timing().apply(recorded);
-        String refusal = timing.equals(recorded) ? null : TimingRule.refusalOf(timing);
+        String refusal = timing.equals(recorded) ? null : TimingRule.refusalOfSupposed(timing);
         if (refusal != null) {
             throw new IllegalArgumentException(refusal);
         }

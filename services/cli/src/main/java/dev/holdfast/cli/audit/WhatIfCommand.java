@@ -52,7 +52,7 @@ public final class WhatIfCommand extends Verb implements TopCommand {
     @Mixin
     private JournalOption journal;
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Use the timings of this profile: fast, default or careful.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Use the timings of this profile: fast, default, careful or quick.")
     private String profile;
 
     @Option(names = "--lease", paramLabel = "DURATION", description = "Use this lease, for example 7s.")

@@ -114,19 +114,20 @@ final class LogChecks {
     /** A lease has to outlive a failover of Kafka: by what is known of it, and by what was seen here. */
     private Check gap() {
         Timing timing = state.settings().timing();
+        Duration gap = TimingRule.gap(timing, state.settings().gap());
         Duration waited = beats.longestWait(timing.beat());
         Duration survived = timing.lease().multipliedBy(2).dividedBy(3);
         String measured = "longest wait for an acknowledgement " + Span.of(waited) + " in " + Span.of(beats.span())
                 + ", lease " + DurationText.of(timing.lease());
-        String limit = "lease >= 1.5 x " + DurationText.of(TimingRule.KAFKA_GAP)
+        String limit = "lease >= 1.5 x " + DurationText.of(gap)
                 + " (Kafka's longest failover) and >= 1.5 x the longest wait";
-        List<TimingRule.Unsafe> unsafe = TimingRule.unsafe(timing);
+        List<TimingRule.Unsafe> unsafe = TimingRule.unsafe(timing, state.settings().gap());
         if (!unsafe.isEmpty()) {
             return Check.fail("kafka-gap", Check.CLUSTER, measured + "; " + unsafe.getFirst(), limit,
                     "correct that value with 'settings set'");
         }
         Verdict verdict = waited.compareTo(survived) > 0 ? Verdict.FAIL
-                : waited.compareTo(TimingRule.KAFKA_GAP) > 0 ? Verdict.WARN : Verdict.OK;
+                : waited.compareTo(gap) > 0 ? Verdict.WARN : Verdict.OK;
         return Check.of(verdict, "kafka-gap", Check.CLUSTER, measured, limit,
                 "find out what slows the brokers (disks, network, load), or use 'settings set' to set a lease of at least "
                         + DurationText.of(Duration.ofMillis(waited.toMillis() * 3 / 2)));

@@ -59,7 +59,7 @@ final class FollowedPower {
                 case OperatorCommand.CutPower _ -> ofCut(about, after);
                 default -> ofRestore(about, after);
             }
-        } else if (stage == FenceTestStage.MOVING && event instanceof GuestEvent.MoveBegun move && move.from().equals(request.node())) {
+        } else if (stage == FenceTestStage.MOVING && event instanceof GuestEvent.MoveBegun move) {
             moving.add(move.guest());
             step(event, after);
         } else if (event instanceof GuestEvent.GuestRecovered recovered && moving.remove(recovered.guest())) {

@@ -33,6 +33,7 @@ final class SettingsShow extends Verb {
             ClusterSettings settings = reader.inForce();
             LastBeats beats = LastBeats.read(access);
             SettingsLines.print(screen(), SettingsLines.fields(settings)
+                    .and("gap", settings.gap() == null ? null : settings.gap().words())
                     .and("who", settings.who())
                     .and("why", settings.why())
                     .and("when", reader.writtenAt(settings).orElse(null))

@@ -2,6 +2,7 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.output.Fields;
@@ -9,6 +10,7 @@ import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,17 @@ public final class NodeLines {
                 .column("LAST BEAT", node -> lastBeat(overview, node.name()))
                 .column("GUARD", NodeState::guardKind)
                 .column("POOL", node -> pool(node, newest(overview, node)))
-                .column("RUNNING", node -> running(runs(overview, node)));
+                .column("RUNNING", node -> running(runs(overview, node)))
+                .column("ROLES", node -> String.join(", ", roles(overview, node)));
+    }
+
+    /** The leading roles that its newest heartbeat names; none unless it is live. */
+    private static List<String> roles(Overview overview, NodeState node) {
+        return overview.beats().of(node.name())
+                .filter(_ -> node.isLive() && overview.isCurrent())
+                .map(found -> found.beat().roles())
+                .map(NodeRoles::names)
+                .orElse(List.of());
     }
 
     /**
@@ -116,6 +128,7 @@ public final class NodeLines {
                 .and("whyNoGuests", node.whyNoGuests())
                 .and("pool", pool(newest(overview, node), node.poolStanding()))
                 .and("settingsVersion", beat.map(found -> found.beat().settingsVersion()).orElse(node.settingsVersion()))
+                .and("roles", roles(overview, node))
                 .and("power", PowerWords.fields(node))
                 .and("running", runs(overview, node));
     }
