@@ -140,7 +140,18 @@ public final class Heart implements AutoCloseable {
 
     /** Newer settings are in force: taken on while guests run, as soon as that is safe. */
     public void take(ClusterSettings settings) {
-        beating.offer(settings.version(), settings.timing());
+        take(settings.version(), settings.timing());
+    }
+
+    /** The same for a node that derives its own timing from the settings. */
+    public void take(long version, Timing timing) {
+        beating.offer(version, timing);
+    }
+
+    /** From the next beat on, which is sent now, beats name that as their guard. */
+    public void nameGuard(String kind) {
+        beating.nameGuard(kind);
+        beats.early();
     }
 
     private Duration feedInterval() {

@@ -11,6 +11,7 @@ import dev.holdfast.guard.process.Exec;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.guard.supervisor.SupervisorProcess;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
+import dev.holdfast.guard.watchdog.DeviceFacts;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -115,9 +116,10 @@ public final class ForegroundNode {
      * the process.
      *
      * @param guardAlone whether the node's services run in processes of their own, with {@link #serve}
+     * @param watchdog the device that its guard feeds; null for the one that node.yaml names, if any
      * @throws Failure if the node runs already, or cannot be started here
      */
-    public void run(PrintStream out, boolean guardAlone) {
+    public void run(PrintStream out, boolean guardAlone, Path watchdog) {
         LocalNode node = here();
         if (node.isOn()) {
             throw Failure.failed("node " + config.node() + " in " + folder.root() + " is already running");
@@ -129,7 +131,7 @@ public final class ForegroundNode {
                 out.println("node " + config.node() + " is waiting for its address: this machine does not have " + config.address()
                         + ". If it never will, node.yaml is wrong or belongs to another machine");
             }
-            SupervisorSettings settings = node.prepare(guardAlone);
+            SupervisorSettings settings = withWatchdog(node.prepare(guardAlone), watchdog);
             Log log = new Log(out);
             new SupervisorProcess(settings, log).run();
             log.flush();
@@ -141,6 +143,15 @@ public final class ForegroundNode {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted while supervising node " + config.node());
         }
+    }
+
+    private SupervisorSettings withWatchdog(SupervisorSettings settings, Path named) throws IOException {
+        Path device = named != null ? named.toAbsolutePath() : ConfigFile.watchdog(folder.nodeYaml()).orElse(null);
+        if (device == null) {
+            return settings;
+        }
+        new DeviceFacts(device).requireUsable();
+        return settings.withWatchdog(device);
     }
 
     /** Whether somebody can listen there. It may come later, as by DHCP. */

@@ -5,6 +5,7 @@ import dev.holdfast.cli.verb.Heap;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -42,12 +43,19 @@ final class NodeRun extends Verb {
             "Run only this part of the node: guard, broker, heartbeat, recovery, replication or quorum. Default: all of them"})
     private List<String> services = List.of();
 
+    @Option(names = "--watchdog", paramLabel = "DEVICE", description = {
+            "Feed this watchdog device, for example /dev/watchdog1. It resets the machine if guests cannot be stopped in time. "
+                    + "Default: 'watchdog' in node.yaml, or none"})
+    private Path watchdog;
+
     @Override
     public Integer call() {
         ForegroundNode node = ForegroundNode.open(new NodeFolder(folder), Heap.options(heap));
         boolean guardAlone = services.equals(List.of(GUARD));
         if (services.isEmpty() || guardAlone) {
-            node.run(System.out, guardAlone);
+            node.run(System.out, guardAlone, watchdog);
+        } else if (watchdog != null) {
+            throw Failure.badInput("--watchdog " + watchdog + ": only the guard feeds the device. Give it with '--service guard'");
         } else {
             node.serve(services, System.out);
         }

@@ -24,6 +24,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 public final class ConfigFile {
     private static final String NON_VOTERS = "nonVoters";
     private static final String ALLOWED_PROGRAMS = "allowedPrograms";
+    private static final String WATCHDOG = "watchdog";
     private static final Set<String> CLUSTER_FIELDS = Set.of(
             "name", "clusterId", "net", Addresses.FIELD, "nodes", NON_VOTERS, "profile", "registryUrl", "dataset",
             "secure", "domain");
@@ -41,8 +42,9 @@ public final class ConfigFile {
         return named(file, () -> {
             Map<String, Object> fields = load(file);
             allowedPrograms(fields);
+            watchdog(fields);
             return new NodeConfig(
-                    cluster(fields, Set.of("node", ReplicationConfig.FIELD, ALLOWED_PROGRAMS)), text(fields, "node"),
+                    cluster(fields, Set.of("node", ReplicationConfig.FIELD, ALLOWED_PROGRAMS, WATCHDOG)), text(fields, "node"),
                     ReplicationFields.read(fields.get(ReplicationConfig.FIELD)));
         });
     }
@@ -62,6 +64,18 @@ public final class ConfigFile {
         return Optional.of(((List<?>) value).stream().map(String::valueOf).toList());
     }
 
+    /** The watchdog device that the node's guard feeds; empty if its node.yaml names none. */
+    public static Optional<Path> watchdog(Path file) {
+        return named(file, () -> watchdog(load(file)));
+    }
+
+    private static Optional<Path> watchdog(Map<String, Object> fields) {
+        Object value = fields.get(WATCHDOG);
+        InvalidConfig.require(value == null || value instanceof String path && path.startsWith("/"), WATCHDOG, value,
+                "must be the path of a device, for example /dev/watchdog1, or left out");
+        return Optional.ofNullable((String) value).map(Path::of);
+    }
+
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
     public static void write(Path file, ClusterConfig config) throws IOException {
         DurableFile.replace(file, dump(fields(config)));
@@ -79,6 +93,7 @@ public final class ConfigFile {
         if (Files.exists(file)) {
             // Only the owner of the machine sets or lifts this limit.
             allowedPrograms(file).ifPresent(programs -> fields.put(ALLOWED_PROGRAMS, programs));
+            watchdog(file).ifPresent(device -> fields.put(WATCHDOG, device.toString()));
         }
         DurableFile.replace(file, dump(fields));
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.guard.client;
 
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.Endpoint;
 import dev.holdfast.guard.clock.TimeLeft;
@@ -90,6 +91,27 @@ public final class GuardClient implements AutoCloseable {
     /** Who the guard is: its node, machine, process and kind. */
     public Reply.Welcome guard() {
         return welcome;
+    }
+
+    /**
+     * The watchdog device that the guard feeds; empty if it has none.
+     *
+     * @return refused with GUESTS_ALIVE (try again), or INVALID if the device cannot be used
+     */
+    public Answer<Optional<WatchdogDevice>> device() {
+        if (!welcome.kind().equals(Reply.Welcome.WITH_DEVICE)) {
+            return new Answer.Given<>(Optional.empty());
+        }
+        return map(await(connection.ask(new Request.AskDevice(), Reply.Device.class), LONG_PATIENCE), reply -> Optional.of(reply.device()));
+    }
+
+    /**
+     * Begins or ends a test of the watchdog device. From its begin on the device is not fed, and resets the machine.
+     *
+     * @return refused as {@link #feed} is, or with GUESTS_ALIVE while there are guests
+     */
+    public Answer<Reply.Done> testDevice(Incarnation incarnation, boolean begins) {
+        return ask(new Request.TestDevice(incarnation, begins), Reply.Done.class);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.process.ProcessIdentity;
 import java.time.Duration;
@@ -24,11 +25,15 @@ public sealed interface Reply {
      * @param node name of the node it guards
      * @param machine machine id of the node
      * @param guard the guard's own process
-     * @param kind kind of guard, {@value #KIND} for this one
+     * @param kind kind of guard, {@value #KIND} or {@value #WITH_DEVICE}
      */
     record Welcome(int version, String node, String machine, ProcessIdentity guard, String kind) implements Reply {
         public static final String KIND = "process";
+        public static final String WITH_DEVICE = "device";
     }
+
+    /** The watchdog device that the guard feeds. */
+    record Device(WatchdogDevice device) implements Reply {}
 
     /** Armed or fed; {@code left} is the time until the guard expires unless it is fed again. */
     record Fed(Duration left) implements Reply {}

@@ -2,6 +2,8 @@ package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,6 +53,7 @@ final class ReplyCodec {
             case Reply.Running running -> out.tag(15).numbers(running.guests());
             case Reply.PresentChanged changed -> out.tag(16).presentOrNull(changed.present());
             case Reply.GuestsToEnd end -> out.tag(17).incarnation(end.incarnation()).text(end.why());
+            case Reply.Device device -> writeDevice(device.device(), out.tag(18));
         }
     }
 
@@ -77,6 +80,7 @@ final class ReplyCodec {
             case 15 -> new Reply.Running(in.numbers());
             case 16 -> new Reply.PresentChanged(in.presentOrNull());
             case 17 -> new Reply.GuestsToEnd(in.incarnation(), in.text());
+            case 18 -> new Reply.Device(readDevice(in));
             default -> throw new IllegalArgumentException("unknown reply " + tag);
         };
     }
@@ -107,6 +111,20 @@ final class ReplyCodec {
                     in.duration()));
         }
         return guests;
+    }
+
+    private static void writeDevice(WatchdogDevice device, WireOut out) {
+        out.text(device.name()).number(device.timeouts().size());
+        device.timeouts().forEach(out::duration);
+    }
+
+    private static WatchdogDevice readDevice(WireIn in) {
+        String name = in.text();
+        List<Duration> timeouts = new ArrayList<>();
+        for (int left = in.count(); left > 0; left--) {
+            timeouts.add(in.duration());
+        }
+        return new WatchdogDevice(name, timeouts);
     }
 
     private static void writeStatus(GuardStatus status, WireOut out) {

@@ -56,6 +56,12 @@ public sealed interface Request {
 
     record AskStatus() implements Request {}
 
+    /** Only of a guard whose kind is {@link Reply.Welcome#WITH_DEVICE}: one of an older release does not know it. */
+    record AskDevice() implements Request {}
+
+    /** Begins or ends a test in which feeds do not reach the watchdog device, and no guest starts. */
+    record TestDevice(Incarnation incarnation, boolean begins) implements Request {}
+
     /** An incarnation begins: said before its first beat, on the connection that will arm for it. */
     record Begin(PresentIncarnation present) implements Request {}
 

@@ -34,6 +34,8 @@ final class RequestCodec {
             case Request.AskRunning _ -> out.tag(19);
             case Request.EndGuests end -> out.tag(20).incarnation(end.incarnation()).text(end.why());
             case Request.GuestsEnded ended -> out.tag(21).incarnation(ended.incarnation());
+            case Request.AskDevice _ -> out.tag(24);
+            case Request.TestDevice test -> out.tag(25).incarnation(test.incarnation()).flag(test.begins());
         }
     }
 
@@ -63,6 +65,8 @@ final class RequestCodec {
             case 19 -> new Request.AskRunning();
             case 20 -> new Request.EndGuests(in.incarnation(), in.text());
             case 21 -> new Request.GuestsEnded(in.incarnation());
+            case 24 -> new Request.AskDevice();
+            case 25 -> new Request.TestDevice(in.incarnation(), in.flag());
             default -> throw new IllegalArgumentException("unknown request " + tag);
         };
     }

@@ -14,6 +14,7 @@ import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.guard.watchdog.DeviceFeeder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,8 @@ final class Guard {
     private final ArmingServices services;
     private final MarkerSearch markers;
     private GuestTable guests;
+    /** Null without a watchdog device. */
+    private DeviceFeeder device;
     /** Read by the launcher's thread. */
     private volatile Watch watch;
 
@@ -76,6 +79,10 @@ final class Guard {
         this.guests = table;
     }
 
+    void feeds(DeviceFeeder watchdog) {
+        this.device = watchdog;
+    }
+
     /** Whether it was told to end and nothing is left to be guarded. */
     boolean isOver() {
         return ending && sweep == null;
@@ -107,6 +114,8 @@ final class Guard {
                 helpers.remove(helper.process());
                 asker.answer(new Reply.Done());
             }
+            case Request.AskDevice _ -> describeDevice(asker);
+            case Request.TestDevice test -> testDevice(peer, test, asker, now);
             case Request.AskStatus _ -> asker.answer(new Reply.Status(status(now)));
             case Request.Begin begin -> begin(peer, begin, asker);
             case Request.AskPresent _ -> asker.answer(new Reply.Present(presence.present()));
@@ -177,8 +186,45 @@ final class Guard {
             return;
         }
         peer.greeted(hello.role(), hello.process());
-        asker.answer(new Reply.Welcome(
-                Frames.VERSION, identity.node(), identity.machine(), identity.process(), Reply.Welcome.KIND));
+        String kind = device == null ? Reply.Welcome.KIND : Reply.Welcome.WITH_DEVICE;
+        asker.answer(new Reply.Welcome(Frames.VERSION, identity.node(), identity.machine(), identity.process(), kind));
+    }
+
+    private void describeDevice(Asker asker) {
+        if (device == null) {
+            asker.refuse(Refusal.INVALID, "the guard has no watchdog device");
+        } else if (sweep != null) {
+            asker.refuse(Refusal.GUESTS_ALIVE, "processes of guests are not yet proven dead");
+        } else {
+            try {
+                asker.answer(new Reply.Device(device.examine()));
+            } catch (IOException refused) {
+                asker.refuse(Refusal.INVALID, refused.getMessage());
+            }
+        }
+    }
+
+    private void testDevice(Peer peer, Request.TestDevice test, Asker asker, Duration now) {
+        Watch.Step.Denied denied = watch.startDenied(test.incarnation(), now);
+        if (denied != null) {
+            asker.refuse(denied.reason(), denied.detail());
+        } else if (peer != armedBy) {
+            refuseOtherConnection(asker);
+        } else if (device == null) {
+            asker.refuse(Refusal.INVALID, "the guard has no watchdog device");
+        } else if (!test.begins()) {
+            device.resume();
+            asker.answer(new Reply.Done());
+        } else if (!guests.isEmpty()) {
+            asker.refuse(Refusal.GUESTS_ALIVE, guests.size() + " guests are not yet proven dead");
+        } else {
+            try {
+                device.pause();
+                asker.answer(new Reply.Done());
+            } catch (IOException failed) {
+                asker.refuse(Refusal.INVALID, failed.getMessage());
+            }
+        }
     }
 
     private void begin(Peer peer, Request.Begin begin, Asker asker) {
@@ -205,8 +251,12 @@ final class Guard {
         if (step instanceof Watch.Step.To && !dead) {
             step = new Watch.Step.Denied(Refusal.GUESTS_ALIVE, "processes of guests are not yet proven dead");
         }
-        if (step instanceof Watch.Step.To(Watch next)) {
+        if (step instanceof Watch.Step.To) {
             armedFile.write(arm.incarnation());
+            // After the disk, which may be slow: the timer of a device runs from here on.
+            step = withDevice(step, now);
+        }
+        if (step instanceof Watch.Step.To) {
             armedBy = peer;
             services.armed(peer.process());
             log.say("armed for " + arm.incarnation() + " by " + peer.role() + " (" + peer.process() + "), WD "
@@ -220,7 +270,29 @@ final class Guard {
             refuseOtherConnection(asker);
             return;
         }
-        take(watch.feed(feed.incarnation(), left(feed.lease()), feed.wd(), now), asker, now);
+        take(withDevice(watch.feed(feed.incarnation(), left(feed.lease()), feed.wd(), now), now), asker, now);
+    }
+
+    /** Hands a feed that the lease allows on to the watchdog device. One that the device does not take is refused. */
+    private Watch.Step withDevice(Watch.Step step, Duration now) {
+        if (device == null || !(step instanceof Watch.Step.To(Watch.Armed next))) {
+            return step;
+        }
+        try {
+            return new Watch.Step.To(device.feed(next, now));
+        } catch (IOException failed) {
+            if (!(watch instanceof Watch.Armed)) {
+                stopDevice();
+            }
+            return new Watch.Step.Denied(Refusal.INVALID, failed.getMessage());
+        }
+    }
+
+    /** Only when everything that was started is proven dead. */
+    private void stopDevice() {
+        if (device != null) {
+            device.stop();
+        }
     }
 
     private void take(Watch.Step step, Asker asker, Duration now) {
@@ -287,6 +359,7 @@ final class Guard {
             asker.refuse(Refusal.GUESTS_ALIVE, guests.size() + " guests are not yet proven dead");
         } else {
             watch = new Watch.Unarmed(incarnation);
+            stopDevice();
             armedBy = null;
             alarm.clear();
             presence.end(incarnation);
@@ -307,6 +380,10 @@ final class Guard {
         }
         if (presence.isEnding()) {
             asker.refuse(Refusal.NOT_ARMED, "the node is being stopped");
+            return;
+        }
+        if (device != null && device.isPaused()) {
+            asker.refuse(Refusal.NOT_ARMED, "the watchdog device is being tested");
             return;
         }
         log.say("starting " + order.guest() + ", epoch " + order.epoch());
@@ -330,7 +407,7 @@ final class Guard {
 
     private void expireIfDue(Duration now) {
         if (watch instanceof Watch.Armed armed && armed.isOver(now)) {
-            expire(armed, Lapse.NOT_FED, () -> "not fed for WD " + armed.wd(), now);
+            expire(armed, Lapse.NOT_FED, () -> "not fed for WD " + armed.wd() + (device == null ? "" : " less 1 s"), now);
         }
     }
 
@@ -353,6 +430,7 @@ final class Guard {
     }
 
     private void provenDead() {
+        stopDevice();
         List<ProcessIdentity> killed = new ArrayList<>(sweep.killed());
         sweep = null;
         helpers.clear();

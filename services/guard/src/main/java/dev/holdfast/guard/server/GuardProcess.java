@@ -10,6 +10,7 @@ import dev.holdfast.guard.process.MemoryLock;
 import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.process.ParentBound;
 import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.guard.watchdog.DeviceFeeder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -79,6 +80,7 @@ public final class GuardProcess {
         GuestTaps taps = new GuestTaps(log);
         taps.removeLeftOver(settings.machine());
         guard.guards(new GuestTable(launcher, membership, addresses, taps, groups, loop, clock::now, loop::tellAll));
+        settings.watchdog().ifPresent(device -> guard.feeds(new DeviceFeeder(device, log::say)));
         WarmUp.run(self, new MarkerSearch(settings.machine()), groups);
         children.start();
         alarm.start();

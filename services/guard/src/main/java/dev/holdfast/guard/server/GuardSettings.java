@@ -5,15 +5,20 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * What a guard is told on its command line: {@code --name NODE --machine ID --run FOLDER}.
+ * What a guard is told on its command line: {@code --name NODE --machine ID --run FOLDER [--watchdog DEVICE]}.
  *
  * @param node name of the node, for logs and the guests' environment
  * @param machine id of the node's (virtual) machine: what tells its guests from those of other clusters on the host
  * @param runFolder existing folder for guard.endpoint, guard.lock and guard.incarnation
+ * @param watchdog the watchdog device to feed, if any
  */
-public record GuardSettings(String node, String machine, Path runFolder) {
+public record GuardSettings(String node, String machine, Path runFolder, Optional<Path> watchdog) {
+
+    /** The option that names the watchdog device. */
+    public static final String WATCHDOG = "--watchdog";
 
     private static final List<String> OPTIONS = List.of("--name", "--machine", "--run");
 
@@ -37,7 +42,7 @@ public record GuardSettings(String node, String machine, Path runFolder) {
     public static GuardSettings of(String... args) {
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < args.length; i += 2) {
-            if (!OPTIONS.contains(args[i]) || i + 1 == args.length) {
+            if (!(OPTIONS.contains(args[i]) || args[i].equals(WATCHDOG)) || i + 1 == args.length) {
                 throw new IllegalArgumentException("'" + args[i] + "': expected " + OPTIONS + ", each with a value");
             }
             values.put(args[i], args[i + 1]);
@@ -50,6 +55,7 @@ public record GuardSettings(String node, String machine, Path runFolder) {
         return new GuardSettings(
                 values.get("--name"),
                 values.get("--machine"),
-                Path.of(values.get("--run")).toAbsolutePath());
+                Path.of(values.get("--run")).toAbsolutePath(),
+                Optional.ofNullable(values.get(WATCHDOG)).map(device -> Path.of(device).toAbsolutePath()));
     }
 }

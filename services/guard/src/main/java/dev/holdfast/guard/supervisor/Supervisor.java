@@ -10,6 +10,7 @@ import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.process.ProcessTable;
 import dev.holdfast.guard.process.ServiceManager;
 import dev.holdfast.guard.server.Log;
+import dev.holdfast.guard.watchdog.DeviceStop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ final class Supervisor {
     private final ChildWatch children = new ChildWatch(pid -> events.add(() -> stopped(pid)));
     private final Kept guard;
     private final Kept node;
+    private final Optional<DeviceStop> watchdog;
     private Stop stop = Stop.NOT_ASKED;
     private long stopDeadlineNanos;
     private long stopBeganNanos;
@@ -51,6 +53,7 @@ final class Supervisor {
         }
         this.guard = new Kept("guard", settings.guard(), settings, children, log);
         this.node = new Kept("node", bound.wrap(settings.node()), settings, children, log);
+        this.watchdog = settings.watchdog().map(device -> new DeviceStop(device, log::say));
     }
 
     /** Begins an orderly stop; may be called from any thread. */
@@ -97,6 +100,9 @@ final class Supervisor {
     private void step() {
         if (!guard.isUp() && !guard.orphans().areGone()) {
             guard.orphans().killAllBut(node.identity());
+            if (guard.orphans().areGone()) {
+                watchdog.ifPresent(DeviceStop::run);
+            }
         }
         if (!node.isUp() && !node.orphans().areGone()) {
             node.orphans().killAllButThoseOf(guard.identity());

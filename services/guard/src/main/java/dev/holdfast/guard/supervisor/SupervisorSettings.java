@@ -1,5 +1,6 @@
 package dev.holdfast.guard.supervisor;
 
+import dev.holdfast.guard.server.GuardSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a supervisor is told, in a file of lines {@code key=value}. {@code guard} and {@code node} are repeated, one
@@ -70,6 +72,19 @@ public record SupervisorSettings(
                 duration(one(values, "stop-wait")),
                 values.getOrDefault("guard", List.of()),
                 values.getOrDefault("node", List.of()));
+    }
+
+    /** The same with a guard that feeds that watchdog device. */
+    public SupervisorSettings withWatchdog(Path device) {
+        List<String> feeding = new ArrayList<>(guard);
+        feeding.addAll(List.of(GuardSettings.WATCHDOG, device.toString()));
+        return new SupervisorSettings(machine, runFolder, logFolder, stopWait, feeding, node);
+    }
+
+    /** The watchdog device that the guard's command names, if any. */
+    public Optional<Path> watchdog() {
+        int option = guard.indexOf(GuardSettings.WATCHDOG);
+        return option < 0 || option + 1 == guard.size() ? Optional.empty() : Optional.of(Path.of(guard.get(option + 1)).toAbsolutePath());
     }
 
     /** Writes the file that {@link #read} reads. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.clock.ClockReading;
@@ -57,6 +58,8 @@ class FramesTest {
                 new Request.AskPresent(),
                 new Request.MayRun(INCARNATION, Map.of("db", 9L, "web", Long.MAX_VALUE)),
                 new Request.AskRunning(),
+                new Request.AskDevice(),
+                new Request.TestDevice(INCARNATION, true),
                 new Request.EndGuests(INCARNATION, "stopped"),
                 new Request.GuestsEnded(INCARNATION));
     }
@@ -72,6 +75,7 @@ class FramesTest {
                 new Reply.Done(),
                 new Reply.Welcome(1, "a", "m", PROCESS, Reply.Welcome.KIND),
                 new Reply.Fed(SECOND),
+                new Reply.Device(new WatchdogDevice("iTCO_wdt", List.of(SECOND, SECOND.plus(SECOND)))),
                 new Reply.Started(PROCESS),
                 new Reply.Stopped(exit),
                 new Reply.Guests(List.of(starting, running)),

@@ -1,5 +1,6 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
@@ -11,6 +12,7 @@ import dev.holdfast.heartbeat.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** What one incarnation asks of the guard. {@link GuardClient} documents each call. */
 interface AgentGuard extends Watchdog, AutoCloseable {
@@ -24,6 +26,10 @@ interface AgentGuard extends Watchdog, AutoCloseable {
 
     /** The kind of guard, as heartbeats name it. */
     String kind();
+
+    Answer<Optional<WatchdogDevice>> device();
+
+    Answer<Reply.Done> testDevice(Incarnation incarnation, boolean begins);
 
     Answer<GuardStatus> status();
 

@@ -1,5 +1,6 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
@@ -10,6 +11,7 @@ import dev.holdfast.guard.protocol.Reply;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** The guard process of this machine, reached over its socket. */
 record ConnectedGuard(GuardClient client) implements AgentGuard {
@@ -22,6 +24,16 @@ record ConnectedGuard(GuardClient client) implements AgentGuard {
     @Override
     public String kind() {
         return client.guard().kind();
+    }
+
+    @Override
+    public Answer<Optional<WatchdogDevice>> device() {
+        return client.device();
+    }
+
+    @Override
+    public Answer<Reply.Done> testDevice(Incarnation incarnation, boolean begins) {
+        return client.testDevice(incarnation, begins);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.holdfast.node.agent;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
+import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.messaging.ReadingLoop;
 import dev.holdfast.encoding.Received;
@@ -36,6 +37,9 @@ final class DecisionNews implements AutoCloseable {
 
         /** An incarnation of this node is fenced, perhaps an earlier one. */
         void fenced(NodeFenced fence);
+
+        /** A test of this node's watchdog device goes on, or is over. */
+        default void watchdog(WatchdogEvent event) {}
     }
 
     private final String node;
@@ -83,6 +87,7 @@ final class DecisionNews implements AutoCloseable {
         switch (decision.event()) {
             case SettingsApplied applied -> listener.take(applied.settings());
             case NodeFenced fence when fence.node().equals(node) -> listener.fenced(fence);
+            case WatchdogEvent test when test.node().equals(node) -> listener.watchdog(test);
             default -> { }
         }
     }

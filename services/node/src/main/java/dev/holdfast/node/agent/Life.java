@@ -5,12 +5,15 @@ import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.decide.SettingsRule;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
+import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
@@ -62,6 +65,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     private final BeatLog beatLog;
     private final Producer<byte[], byte[]> beats;
     private Incarnation incarnation;
+    private Optional<WatchdogDevice> device = Optional.empty();
     private Heart heart;
     private BeatFiling filing;
 
@@ -90,6 +94,11 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         around.nodes().accept(settings);
         incarnation = nextIncarnation();
         around.guardWatch().awaitNothingAlive(guard);
+        device = switch (guard.device()) {
+            case Answer.Given<Optional<WatchdogDevice>> given -> given.value();
+            case Answer.Refused<Optional<WatchdogDevice>> refused ->
+                throw new IOException("cannot use the watchdog device: " + refused.detail());
+        };
         new IncarnationFile(around.facts().machine())
                 .write(new IncarnationRule.Filed(around.facts().bootId(), incarnation));
         heart = heart(topicId);
@@ -152,11 +161,15 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
 
     private Heart heart(String topicId) {
         Pulse pulse = new Pulse(
-                around.facts().node(), topicId, incarnation, around.facts().bootId(), guard.kind(),
-                settings.version());
+                around.facts().node(), topicId, incarnation, around.facts().bootId(),
+                device.map(WatchdogDevice::name).orElseGet(guard::kind), settings.version());
         return new Heart(
-                pulse, settings.timing(), around.leaseClock(), around.witnessClock(), seen, this::running, around.pool(),
+                pulse, timing(settings), around.leaseClock(), around.witnessClock(), seen, this::running, around.pool(),
                 around.host(), around.hangingDisk(), beatWriter(), guard, new HeartNews());
+    }
+
+    private Timing timing(ClusterSettings cluster) {
+        return device.map(present -> present.timingFor(cluster.timing())).orElse(cluster.timing());
     }
 
     private TopicWriter<NodeMessage> beatWriter() {
@@ -170,7 +183,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         if (refusal == null) {
             around.nodes().accept(next);
             beatLog.watch(next);
-            heart.take(next);
+            heart.take(next.version(), timing(next));
         } else {
             LOG.warn("This node does not apply settings v{}: {}", next.version(), refusal);
         }
@@ -181,6 +194,20 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     public void fenced(NodeFenced fence) {
         if (fence.ends(around.facts().node(), incarnation)) {
             heart.lapse(Lapsed.Reason.LEASE_EXPIRED, "the log says that it is fenced: " + fence.proof());
+        }
+    }
+
+    /** The guard stops feeding first, so that each heartbeat that says so was sent after the device's last feed. */
+    @Override
+    public void watchdog(WatchdogEvent event) {
+        boolean begins = event instanceof WatchdogEvent.WatchdogTestBegun begun && begun.stopsFeeding(incarnation);
+        if (device.isEmpty() || !(begins || event instanceof WatchdogEvent.WatchdogJudged)) {
+            return;
+        }
+        if (guard.testDevice(incarnation, begins) instanceof Answer.Refused<Reply.Done> refused) {
+            LOG.warn("Cannot {} the test of the watchdog device: {}", begins ? "begin" : "end", refused.detail());
+        } else {
+            heart.nameGuard(begins ? WatchdogDevice.notFed(device.get().name()) : device.get().name());
         }
     }
 

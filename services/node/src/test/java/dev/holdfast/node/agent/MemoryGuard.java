@@ -1,6 +1,7 @@
 package dev.holdfast.node.agent;
 
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
@@ -11,6 +12,7 @@ import dev.holdfast.guard.protocol.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -32,6 +34,7 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     volatile GuardListener listener;
     volatile PresentIncarnation present;
     volatile Map<String, Long> running = Map.of();
+    volatile WatchdogDevice device;
     private final Semaphore feedings = new Semaphore(0);
 
     static GuardStatus status(GuardStatus.State state, int guests) {
@@ -53,6 +56,16 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     @Override
     public String kind() {
         return "process";
+    }
+
+    @Override
+    public Answer<Optional<WatchdogDevice>> device() {
+        return device == null ? new Answer.Given<>(Optional.empty()) : answer("device", Optional.of(device));
+    }
+
+    @Override
+    public Answer<Reply.Done> testDevice(Incarnation incarnation, boolean begins) {
+        return answer(begins ? "beginTest" : "endTest", new Reply.Done());
     }
 
     @Override

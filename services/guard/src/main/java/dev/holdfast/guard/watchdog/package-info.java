@@ -1,0 +1,2 @@
+/** The watchdog device of the machine: whether it can be used, how the guard feeds it, and who stops it. See docs/watchdog.md. */
+package dev.holdfast.guard.watchdog;
