@@ -28,6 +28,7 @@ final class Node {
     void start() {
         broker.ifPresent(EmbeddedBroker::start);
         for (NodeService service : services) {
+            broker.ifPresent(service::runsBeside);
             if (!start(service)) {
                 return;
             }

@@ -1,5 +1,7 @@
 package dev.holdfast.node;
 
+import dev.holdfast.node.broker.EmbeddedBroker;
+
 /**
  * A part of a node that runs in the node process beside the broker: heartbeat, quorum, replication, recovery.
  *
@@ -8,6 +10,9 @@ package dev.holdfast.node;
 public interface NodeService extends AutoCloseable {
     /** For the log, e.g. {@code heartbeat}. */
     String name();
+
+    /** Told before its start, if the broker runs in this process. */
+    default void runsBeside(EmbeddedBroker broker) {}
 
     /** Starts and returns; the work goes on in threads of its own. @throws RuntimeException if it cannot start */
     void start();

@@ -101,6 +101,17 @@ public final class QuorumService implements AutoCloseable {
         signal();
     }
 
+    /** Takes part again after a pause; a stop stays. */
+    void endPause() {
+        paused.end();
+        signal();
+    }
+
+    /** A client of the caller's own. */
+    Admin admin(String purpose) {
+        return Admin.create(settings.clients().admin(purpose));
+    }
+
     /** How it is doing now. May ask Kafka, and take as long as a request to it. */
     public QuorumStatus status() {
         QuorumClient current = client;

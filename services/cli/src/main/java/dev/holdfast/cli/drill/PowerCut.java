@@ -2,7 +2,9 @@ package dev.holdfast.cli.drill;
 
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.Pulled;
+import dev.holdfast.node.links.LinksClient;
 import dev.holdfast.view.Failure;
+import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
@@ -17,6 +19,7 @@ final class PowerCut implements AutoCloseable {
     private final IfStopped ending;
     private boolean off;
     private boolean over;
+    private boolean silenced;
 
     /** From now on the end of the process is watched for; {@link #pull} takes the power. */
     PowerCut(LocalCluster cluster, String node, Consumer<String> progress) {
@@ -33,6 +36,37 @@ final class PowerCut implements AutoCloseable {
         }
         off = true;
         return cluster.kill(node);
+    }
+
+    /** As a real loss of power looks to the others: nothing is heard of the node any more, not even a reset. */
+    synchronized Pulled pullInSilence() {
+        if (!over) {
+            silenced = true;
+            onLinks(links -> links.silence(node));
+        }
+        return pull();
+    }
+
+    private void heal(LinksClient links) throws IOException {
+        for (String other : cluster.config().nodes()) {
+            if (!other.equals(node)) {
+                links.heal(node, other);
+                links.heal(other, node);
+            }
+        }
+    }
+
+    /** What is asked of the links. */
+    private interface LinksChange {
+        void apply(LinksClient links) throws IOException;
+    }
+
+    private void onLinks(LinksChange change) {
+        try {
+            change.apply(cluster.links());
+        } catch (IOException gone) {
+            throw Failure.failed("the links between the nodes do not answer: " + gone.getMessage(), gone);
+        }
     }
 
     private void stopped() {
@@ -53,6 +87,9 @@ final class PowerCut implements AutoCloseable {
         over = true;
         if (due) {
             progress.accept(said);
+            if (silenced) {
+                onLinks(this::heal);
+            }
             cluster.startNode(node);
         }
         return due;

@@ -44,10 +44,19 @@ final class PullDrill {
      */
     Outcome run(String node) {
         stage.ask(new DrillNode(node, maxLoss));
+        return pull(node, false);
+    }
+
+    /**
+     * Does what the log has allowed.
+     *
+     * @param silent whether its links are cut first, so that its peers see no reset
+     */
+    Outcome pull(String node, boolean silent) {
         List<String> guests = names(DrillRule.on(stage.state(), stage.state().node(node)));
         List<String> faults = new ArrayList<>();
         try (PowerCut power = new PowerCut(cluster, node, stage::say)) {
-            Pulled pulled = power.pull();
+            Pulled pulled = silent ? power.pullInSilence() : power.pull();
             stage.say(node + " is powered off: " + pulled.killed().size() + " processes killed in "
                     + Span.of(pulled.took()));
             if (stage.await(state -> isOver(state, node, guests), within)) {

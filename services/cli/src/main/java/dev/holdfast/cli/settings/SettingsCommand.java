@@ -1,5 +1,7 @@
 package dev.holdfast.cli.settings;
 
+import dev.holdfast.cli.drill.GapCommand;
+import dev.holdfast.cli.drill.RehearseCommand;
 import dev.holdfast.cli.verb.Group;
 import dev.holdfast.cli.verb.TopCommand;
 import picocli.CommandLine.Command;
@@ -13,5 +15,5 @@ import picocli.CommandLine.Command;
             "  ./holdfast settings show",
             "  ./holdfast settings set --profile careful",
         },
-        subcommands = {SettingsShow.class, SettingsSet.class})
+        subcommands = {SettingsShow.class, SettingsSet.class, GapCommand.class, RehearseCommand.class})
 public final class SettingsCommand extends Group implements TopCommand {}

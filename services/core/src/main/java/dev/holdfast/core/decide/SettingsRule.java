@@ -33,6 +33,7 @@ public final class SettingsRule {
     public static String refusalOf(ClusterState state, ClusterSettings next) {
         ClusterSettings current = state.settings();
         String refusal = current == null ? null : refusalOfSuccessor(state, current, next);
+        refusal = refusal != null ? refusal : FencingChangeRule.refusalOf(state, next);
         return refusal != null ? refusal : either(GapRules.refusalOf(state, next.gap()), TimingRule.refusalOf(next.timing(), next.gap()));
     }
 

@@ -44,6 +44,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     private final BrokerServer broker;
     private final HungLeader leader;
     private final ConnectionGate gate;
+    private final BrokerRoles roles;
 
     /**
      * Prepares the broker; nothing runs yet.
@@ -66,6 +67,7 @@ public final class EmbeddedBroker implements AutoCloseable {
                 new StandardFaultHandlerFactory(), ServerSocketFactory.INSTANCE);
         broker = new BrokerServer(shared);
         controller = new ControllerServer(shared, KafkaRaftServer.configSchema(), storage._2());
+        roles = new BrokerRoles(config.id(), shared, controller);
         leader = new HungLeader(config, folder.kafka(), controller, broker);
         gate = new ConnectionGate(folder.kafka(), Timing.named(config.cluster().profile()), this.config.maxConnectionsPerIp());
         try {
@@ -93,6 +95,15 @@ public final class EmbeddedBroker implements AutoCloseable {
         broker.startup();
         leader.watch();
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));
+    }
+
+    public BrokerRoles roles() {
+        return roles;
+    }
+
+    /** That timing is in force. */
+    public void follow(Timing timing) {
+        leader.follow(timing);
     }
 
     /** What the quorum knows, once this controller has read there that it takes part. */

@@ -60,7 +60,8 @@ final class HungLeader {
     private final Path folder;
     private final ControllerServer controller;
     private final BrokerServer replicas;
-    private final Duration limit;
+    private final Duration configured;
+    private volatile Duration limit;
     private final StallRule rule;
     private final PeerDisks others;
     /** The newest leader that was asked. */
@@ -77,9 +78,16 @@ final class HungLeader {
         this.folder = folder;
         this.controller = controller;
         this.replicas = replicas;
-        this.limit = Timing.named(config.cluster().profile()).slowDisk();
+        this.configured = Timing.named(config.cluster().profile()).slowDisk();
+        this.limit = configured;
         this.rule = new StallRule(limit);
         this.others = new PeerDisks(config);
+    }
+
+    /** Profile quick is never that of the configuration, and its lease leaves less time. */
+    void follow(Timing inForce) {
+        limit = inForce.isQuick() && inForce.slowDisk().compareTo(configured) < 0 ? inForce.slowDisk() : configured;
+        rule.limitTo(limit);
     }
 
     /** To be called once the broker serves. */

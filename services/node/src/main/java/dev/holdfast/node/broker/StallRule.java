@@ -11,7 +11,7 @@ final class StallRule {
     /** Whoever looks ten times a second and comes later than that has stood still itself, and others may have, too. */
     private static final Duration LATE = Duration.ofMillis(500);
 
-    private final Duration limit;
+    private volatile Duration limit;
     private long end = -1;
     private int leader = -1;
     private Duration looked = Duration.ZERO;
@@ -48,6 +48,11 @@ final class StallRule {
         }
         looked = now;
         return active && hasGrown && leader >= 0 && now.minus(grown).compareTo(limit) > 0;
+    }
+
+    /** From now on the log may stand still for that long. Any thread may call it. */
+    void limitTo(Duration other) {
+        limit = other;
     }
 
     /** Another leader was asked for, or this one is not to blame: the log has as long again. */

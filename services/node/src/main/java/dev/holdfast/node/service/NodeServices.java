@@ -10,7 +10,9 @@ import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.alerts.Look;
+import dev.holdfast.node.broker.EmbeddedBroker;
 import dev.holdfast.node.requests.RequestServer;
+import dev.holdfast.node.roles.RoleKeeper;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
@@ -38,6 +40,8 @@ public final class NodeServices implements NodeService {
     private final Routes routes;
     private ApplicationContext context;
     private Optional<RequestServer> requests = Optional.empty();
+    private Optional<EmbeddedBroker> broker = Optional.empty();
+    private Optional<RoleKeeper> roles = Optional.empty();
     private volatile Supplier<Look> looks = () -> Look.NOTHING;
 
     /** Which services run in this process. */
@@ -76,6 +80,11 @@ public final class NodeServices implements NodeService {
     }
 
     @Override
+    public void runsBeside(EmbeddedBroker own) {
+        broker = Optional.of(own);
+    }
+
+    @Override
     public void start() {
         boolean beats = services.has(ServiceName.HEARTBEAT);
         boolean decides = config.isVoter() && services.has(ServiceName.QUORUM);
@@ -102,10 +111,14 @@ public final class NodeServices implements NodeService {
         if (beats && config.isVoter() && config.cluster().secure()) {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }
+        if (broker.isPresent() && quorum.isPresent() && beats) {
+            roles = Optional.of(new RoleKeeper(config, broker.get(), quorum.get(), watch, context.getBean(HeldRoles.class)::set));
+        }
         context.getBean(IdsFirst.class).thenStart(() -> {
             requests.ifPresent(RequestServer::start);
             watch.begin(clients.reader("decisions"));
             quorum.ifPresent(QuorumService::start);
+            roles.ifPresent(RoleKeeper::start);
             followers.start();
             agent.ifPresent(Agent::start);
         });
@@ -123,6 +136,7 @@ public final class NodeServices implements NodeService {
             return;
         }
         context.getBean(IdsFirst.class).close();
+        roles.ifPresent(RoleKeeper::close);
         requests.ifPresent(RequestServer::close);
         context.findBean(Agent.class).ifPresent(NodeServices::stop);
         context.getBean(Followers.class).close();

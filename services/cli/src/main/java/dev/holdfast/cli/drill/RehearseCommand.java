@@ -1,0 +1,82 @@
+package dev.holdfast.cli.drill;
+
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.core.decide.GapRules;
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.node.MeasuredGap;
+import dev.holdfast.core.roles.GapState;
+import dev.holdfast.core.roles.VoterLoss;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.LastBeats;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.read.SettingsReader;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Rehearses the losses from which the lease of profile quick follows. */
+@Command(
+        name = "rehearse",
+        description = {
+            "Rehearse the loss of the node with every role, for profile quick.",
+            "Each run is a drill: the roles gather on the controller's node, that node falls silent and is fenced, and its guests "
+                    + "fail over. They must have 'drill: pull'. The cluster measures how long its log stood still.",
+            "If all nodes run on one machine, the command cuts the node's links, kills it and starts it again. On separate "
+                    + "machines it tells you when to pull the plug.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./holdfast settings rehearse --yes            one loss",
+            "  ./holdfast settings rehearse --runs 5 --yes   enough for a measurement",
+        })
+public final class RehearseCommand extends Verb {
+
+    @Option(names = "--runs", paramLabel = "N", defaultValue = "1", description = "How many losses, 1 to 10. Default: ${DEFAULT-VALUE}")
+    private int runs;
+
+    @Option(names = "--yes", description = "Confirm. The outage and the data loss of the node's guests are real.")
+    private boolean yes;
+
+    @Mixin
+    private Change change;
+
+    @Override
+    public Integer call() {
+        if (runs < 1 || runs > GapState.KEPT) {
+            throw Failure.badInput("--runs is " + runs + "; it must be 1 to " + GapState.KEPT + ". Profile quick needs " + MeasuredGap.ENOUGH);
+        }
+        if (!yes) {
+            throw Failure.badInput("nothing was done. Add --yes to take the power from the controller's node");
+        }
+        LocalCluster local = config().reach() instanceof Addresses ? null : cluster();
+        try (ClusterAccess access = access()) {
+            SettingsReader reader = new SettingsReader(access);
+            requireRoles(reader.state(), LastBeats.read(access));
+            Operator operator = new Operator(access, change.who(), GapRules.REHEARSAL + ", " + change.why(), change.timeout());
+            LossRehearsal rehearsal = new LossRehearsal(new Stage(access, operator, screen()::progress), local);
+            for (int run = 1; run <= runs; run++) {
+                VoterLoss loss = rehearsal.run();
+                screen().progress("run " + run + " of " + runs + ": the log stood still for " + DurationText.of(loss.gap()));
+            }
+            GapCommand.show(screen(), reader.state());
+            return ExitCode.OK;
+        }
+    }
+
+    private static void requireRoles(ClusterState state, LastBeats beats) {
+        Set<String> naming = LossRehearsal.rolesOfLiveVoters(state, beats).keySet();
+        List<String> others = state.settings().voters().stream().filter(voter -> !naming.contains(voter)).toList();
+        if (!others.isEmpty()) {
+            throw Failure.failed("the roles of " + String.join(", ", others) + " are not known. Every voter must be live and run all its "
+                    + "services in one process. After an upgrade, run './holdfast schemas register' first");
+        }
+    }
+}
