@@ -107,7 +107,7 @@ public final class Observation {
             ColdStart cold = state.coldStart();
             next = next.withColdStart(new ColdStart(cold.noticed(), cold.returned(), advanced(cold.since(), beat, acked)));
         }
-        for (GuestState guest : state.guests().values()) {
+        for (GuestState guest : state.guestsToTime(beat.node(), beat.incarnation())) {
             GuestState moved = timersAdvanced(guest, beat, acked);
             if (moved != guest) {
                 next = next.withGuest(moved);
