@@ -13,6 +13,7 @@ import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.clock.LeaseClock;
 import dev.holdfast.guard.clock.WitnessClock;
@@ -152,6 +153,11 @@ public final class Heart implements AutoCloseable {
     public void nameGuard(String kind) {
         beating.nameGuard(kind);
         beats.early();
+    }
+
+    /** From the next beat on, beats name the leading roles; asked as the pool is. */
+    public void nameRoles(Supplier<NodeRoles> held) {
+        beating.nameRoles(held);
     }
 
     private Duration feedInterval() {

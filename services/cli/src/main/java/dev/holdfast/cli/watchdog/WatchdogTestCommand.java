@@ -91,7 +91,7 @@ final class WatchdogTestCommand extends Verb {
         if (commandId.equals(watchdog.ended())) {
             outcome = watchdog;
         } else if (watchdog.trial() != null && !watchdog.trial().ordered()) {
-            say(node + ": guests that still have to move: " + state.guests().values().stream().filter(each -> each.mayRunOn(node)).count());
+            say(node + ": guests that still have to move: " + state.guestsOn(node).size());
         } else if (watchdog.trial() != null) {
             say(node + (tested.isLive() ? " runs no guests and stops feeding the device" : " is silent; waiting for it to boot"));
         }

@@ -19,7 +19,6 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.WatchdogFold;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -85,7 +84,7 @@ final class WatchdogRules {
         if (obstacle != null) {
             return obstacle;
         }
-        for (GuestState guest : guestsOn(state, node)) {
+        for (GuestState guest : state.guestsOn(node.name())) {
             Candidates others = Candidates.of(state, guest, node.name());
             if (guest.isWanted() && others.best() == null) {
                 return "no node can take " + guest.name() + ", so stop it first: " + String.join("; ", others.refused());
@@ -125,12 +124,12 @@ final class WatchdogRules {
 
     private static void awaitGuests(Turn turn, NodeState node, WatchdogTrial trial, Duration waited) {
         ClusterState state = turn.state();
-        boolean empty = node.running().isEmpty() && guestsOn(state, node).isEmpty();
-        String obstacle = !empty ? "guests are still on " + node.name() : !node.isLive() ? node.name() + " is silent" : obstacleToReset(state);
-        if (obstacle == null) {
+        boolean empty = node.running().isEmpty() && state.guestsOn(node.name()).isEmpty();
+        String obstacle = empty ? obstacleToReset(state) : "guests are still on " + node.name();
+        if (obstacle == null && node.isLive()) {
             turn.decide(Rule.WATCHDOG, new WatchdogTestBegun(node.name(), trial.orderedAt(state.clock().now())));
         } else if (waited.compareTo(MOVED_WITHIN) > 0) {
-            abandon(turn, node, trial, "after " + DurationText.of(MOVED_WITHIN) + " " + obstacle);
+            abandon(turn, node, trial, "after " + DurationText.of(MOVED_WITHIN) + " " + (obstacle == null ? "it is silent" : obstacle));
         }
     }
 
@@ -191,9 +190,5 @@ final class WatchdogRules {
 
     private static WatchdogTrial trialOf(NodeState node) {
         return node.watchdog() == null ? null : node.watchdog().trial();
-    }
-
-    private static List<GuestState> guestsOn(ClusterState state, NodeState node) {
-        return state.guests().values().stream().filter(guest -> guest.mayRunOn(node.name())).toList();
     }
 }

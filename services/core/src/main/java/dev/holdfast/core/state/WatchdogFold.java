@@ -17,7 +17,10 @@ public final class WatchdogFold {
                     case WatchdogEvent.WatchdogTestBegun begun -> before.with(begun.trial());
                     case WatchdogEvent.WatchdogJudged judged ->
                         new WatchdogState(
-                                judged.verdict() == null ? before.verdict() : judged.verdict(), null, judged.commandId(), judged.abandoned());
+                                judged.verdict() == null ? before.verdict() : judged.verdict(),
+                                null,
+                                judged.commandId(),
+                                judged.abandoned());
                 };
         return state.withNode(node.withWatchdog(after));
     }

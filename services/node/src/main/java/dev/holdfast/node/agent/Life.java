@@ -102,6 +102,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         new IncarnationFile(around.facts().machine())
                 .write(new IncarnationRule.Filed(around.facts().bootId(), incarnation));
         heart = heart(topicId);
+        heart.nameRoles(around.roles());
         Map<String, Long> orders = around.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
         if (guard.begin(new PresentIncarnation(incarnation, around.clockOrigin(), orders))
                 instanceof Answer.Refused<Reply.Done> refused) {
