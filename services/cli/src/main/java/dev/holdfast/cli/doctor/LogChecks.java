@@ -70,6 +70,7 @@ final class LogChecks {
         for (String node : state.settings().nodes()) {
             checks.add(node(state.node(node)));
             checks.add(guard(node));
+            WatchdogCheck.of(state.node(node)).ifPresent(checks::add);
             checks.add(settings(node));
             checks.add(clock(node));
             pool(state.node(node)).ifPresent(checks::add);

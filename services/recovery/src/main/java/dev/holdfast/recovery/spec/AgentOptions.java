@@ -2,6 +2,7 @@ package dev.holdfast.recovery.spec;
 
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.guest.Violation;
+import dev.holdfast.recovery.fence.AgentInput;
 import dev.holdfast.recovery.fence.AgentMetadata;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,6 +84,7 @@ final class AgentOptions {
     }
 
     private void value(String option, String value) {
+        AgentInput.refusal(option, value).ifPresent(why -> refuse("options." + option, null, why));
         AgentMetadata.Parameter parameter = metadata.parameters().get(option);
         String rule = parameter == null ? null : switch (parameter.type()) {
             case "select" -> parameter.choices().stream().anyMatch(value::equalsIgnoreCase)
