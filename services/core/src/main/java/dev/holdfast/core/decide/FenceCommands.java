@@ -62,7 +62,7 @@ final class FenceCommands {
                 .or(() -> Optional.ofNullable(FenceTests.obstacle(state, node)))
                 .or(() -> Optional.ofNullable(node.fencing().off())
                         .map(off -> "an earlier order may have left an outlet of " + node.name() + " off: ask again in a minute"))
-                .or(() -> guestsOn(state, node).stream().map(guest -> whyStays(state, guest, node)).filter(Objects::nonNull).findFirst());
+                .or(() -> state.guestsOn(node.name()).stream().map(guest -> whyStays(state, guest, node)).filter(Objects::nonNull).findFirst());
         if (refusal.isPresent()) {
             return Answer.no(refusal.get());
         }
@@ -104,7 +104,7 @@ final class FenceCommands {
         if (node.incarnation() == null) {
             return node.name() + " has never sent a heartbeat";
         }
-        List<String> guests = guestsOn(state, node).stream().map(GuestState::name).toList();
+        List<String> guests = state.guestsOn(node.name()).stream().map(GuestState::name).toList();
         if (!guests.isEmpty() && !withGuests) {
             return node.name() + " may run " + String.join(", ", guests) + ": move the guests with 'holdfast node maintenance on "
                     + node.name() + "', or add --with-guests";
@@ -140,9 +140,5 @@ final class FenceCommands {
                 .map(level -> level.name() + ": " + node.fencing().level(level).whyNotUsed())
                 .toList();
         return "no level of " + node.name() + " is used (" + String.join("; ", reasons) + "): see 'holdfast fence check " + node.name() + "'";
-    }
-
-    private static List<GuestState> guestsOn(ClusterState state, NodeState node) {
-        return state.guests().values().stream().filter(guest -> guest.mayRunOn(node.name())).toList();
     }
 }

@@ -156,7 +156,9 @@ final class FenceTests {
 
     /** A node that has lost only its network falls silent too, but comes back from the same boot. */
     private void rejoining() {
-        if (node.incarnation().boot() > test.incarnation().boot()) {
+        if (node.isOfMachineBefore(test.incarnation())) {
+            end(false, "the machine of " + name + " was replaced during the test");
+        } else if (node.incarnation().boot() > test.incarnation().boot()) {
             LevelJudging.judge(turn, name, level, LevelProof.TEST, "a test cut the power of " + name + " by it", false);
             end(true, level.name() + " of " + name + " is tested and used from now on");
         } else if (node.isLive()) {

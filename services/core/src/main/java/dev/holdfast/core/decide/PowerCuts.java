@@ -9,6 +9,7 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutOrder;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.fence.LevelSteps;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
@@ -131,6 +132,7 @@ final class PowerCuts {
         }
         CutOrder answered = off.orders().getLast();
         if (answered.purpose() != CutPurpose.TEST
+                && turn.state().frozen() == null
                 && answered.incarnation().equals(node.incarnation())
                 && node.lastOffset() <= off.provenAtOffset()) {
             Fencing.fence(turn, node, Rule.POWER_OFF, List.of(), off.proof());
@@ -160,6 +162,7 @@ final class PowerCuts {
         Duration patience = state.settings().fencing().patienceFor(state.settings().timing());
         boolean due = whyNoOrders(state) == null
                 && state.coldStart() == null
+                && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
                 && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS
                 && isSilentFor(state, node, patience)
                 && !state.guestsOn(node.name()).isEmpty();

@@ -37,7 +37,7 @@ public record FencingSettings(Duration patience, Duration powerOnAfter, String r
 
     /** 1 s for profile quick and for a lease up to that of fast; otherwise 60 % of the lease: default 6 s, careful 12 s. */
     public static Duration defaultPatience(Timing timing) {
-        boolean hasty = timing.profile().equals("quick") || timing.lease().compareTo(Timing.FAST.lease()) <= 0;
+        boolean hasty = timing.isQuick() || timing.lease().compareTo(Timing.FAST.lease()) <= 0;
         return hasty ? Duration.ofSeconds(1) : Duration.ofMillis(timing.lease().toMillis() * 3 / 5);
     }
 

@@ -36,7 +36,8 @@ public final class FencingSettingsRule {
             Set.of("fence_sbd", "fence_dummy", "fence_evacuate", "fence_kdump", "fence_ifmib", "fence_heuristics_ping");
 
     /** "option" is the old name of "action". */
-    private static final Set<String> FALSE_SUCCESS = Set.of("action", "option", "delay", "missing_as_off");
+    private static final Set<String> FALSE_SUCCESS =
+            Set.of("action", "option", "delay", "missing_as_off", "plug_separator", "port_as_ip", "help", "version");
 
     private static final Set<String> SECRET_OPTIONS = Set.of("password", "passwd", "snmp_priv_passwd", "hexadecimal_kg", "token");
     private static final Set<String> RUNS_PROGRAMS = Set.of("debug", "debug_file", "ssh_options", "use_sudo", "sudo", "exec");
@@ -122,7 +123,8 @@ public final class FencingSettingsRule {
         String name = plain(option);
         require(OPTION.matcher(option).matches(), field, null, "must be the name of an option: small letters, digits, - and _");
         require(!FALSE_SUCCESS.contains(name), field, null, "is not allowed: it can report success for a machine that runs");
-        require(!RUNS_PROGRAMS.contains(name) && !name.endsWith("_script") && !name.endsWith("_path"), field, null,
+        boolean namesFile = name.endsWith("_script") || name.endsWith("_path") && !"api_path".equals(name);
+        require(!RUNS_PROGRAMS.contains(name) && !namesFile, field, null,
                 "is not allowed: it would let the settings run a program or write a file on each node");
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a fence agent says counts only as the answer to an order, and there is none. */
+/** What a fence agent says counts only as the answer to an order, and without levels there is none. */
 class PowerFencingTest {
 
     @ParameterizedTest

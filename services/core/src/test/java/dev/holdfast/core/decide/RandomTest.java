@@ -3,6 +3,7 @@ package dev.holdfast.core.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
@@ -38,6 +39,21 @@ class RandomTest {
     @ValueSource(longs = {11, 12, 13, 14})
     void whateverHappensToFiveNodesNothingRunsTwice(long seed) {
         run(new RandomWorld(seed, "a", "b", "c", "d", "e"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {31, 32, 33, 34})
+    void whateverFenceAgentsAndPeopleSwitchNothingRunsTwice(long seed) {
+        RandomWorld world = seed % 2 == 0 ? new RandomWorld(seed, "a", "b", "c") : new RandomWorld(seed, "a", "b", "c", "d", "e");
+        RandomAgents agents = new RandomAgents(world);
+
+        for (int i = 0; i < 2_500; i++) {
+            world.step();
+            agents.step();
+        }
+
+        assertThat(world.cluster.events(NodeEvent.NodeFenced.class)).anyMatch(fenced -> fenced.proof().startsWith("power read off"));
+        assertThat(replayed(world.cluster.inputs())).isEqualTo(world.cluster.events());
     }
 
     private static void run(RandomWorld world) {

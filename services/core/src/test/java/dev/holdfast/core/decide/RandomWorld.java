@@ -126,7 +126,8 @@ final class RandomWorld {
         });
     }
 
-    private void power(Machine machine) {
+    /** The machine loses its power. */
+    void power(Machine machine) {
         machine.up = false;
         alive.removeIf(process -> process.node().equals(machine.name));
         leaseEnds.remove(machine.name);

@@ -1,8 +1,12 @@
 package dev.holdfast.encoding.input;
 
 import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.FenceCheck;
+import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
 import dev.holdfast.encoding.ValueCodec;
@@ -16,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses a record about alerts, claims or backups that a foreign client wrote before its schema was in force. What follows from it
- * could not be written, and the decision maker would stop. The refusal becomes part of the journal's line.
+ * Refuses a record about alerts, claims, backups, power fencing, the watchdog or the gap of the log that a foreign client wrote before
+ * its schema was in force. What follows from it could not be written, and the decision maker would stop. The refusal becomes part of
+ * the journal's line.
  */
 public final class SchemaGate {
 
@@ -25,7 +30,8 @@ public final class SchemaGate {
 
     public SchemaGate(Codecs codecs) {
         this.guarded = Stream.of(
-                        TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.REPLICA_REPORTS)
+                        TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.REPLICA_REPORTS,
+                        TopicCatalogue.CLUSTER_SETTINGS, TopicCatalogue.FENCE_REPORTS)
                 .collect(Collectors.toMap(Topic::name, codecs::of));
     }
 
@@ -51,7 +57,13 @@ public final class SchemaGate {
         return switch (body) {
             case OperatorCommand command ->
                 command.request() instanceof OperatorCommand.AttentionRequest
-                        || command.request() instanceof OperatorCommand.BackupCommand;
+                        || command.request() instanceof OperatorCommand.BackupCommand
+                        || command.request() instanceof OperatorCommand.FenceRequest
+                        || command.request() instanceof OperatorCommand.TestWatchdog;
+            case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
+            case FenceReport report -> report.order() != 0;
+            case FenceCheck check -> true;
+            case PowerOnReport report -> true;
             case GuestSpecChange change -> change.spec().backup() != null;
             default -> body instanceof BackupReport;
         };

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.event.Position;
+import dev.holdfast.core.fence.FencingSettings;
+import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.GuestSpec;
@@ -15,10 +17,16 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.FenceCheck;
+import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.MeasuredGap;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.SchemaIds;
@@ -75,6 +83,38 @@ class SchemaGateTest {
         });
         Consumed plain = spec(null);
         assertThat(new SchemaGate(OLDER).pass(plain)).isSameAs(plain);
+    }
+
+    @Test
+    void nothingAboutPowerFencingTheWatchdogOrTheGapPassesBeforeItsSchemaIsInForce() {
+        ClusterSettings plain = new ClusterSettings(
+                1, "cluster", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "who", "why");
+        List<Consumed> early = List.of(
+                record(new OperatorCommand.TestFencing("a", null)),
+                record(new OperatorCommand.CutPower("a", false)),
+                record(new OperatorCommand.RestorePower("a")),
+                record(new OperatorCommand.CheckFencing("a")),
+                record(new OperatorCommand.TestWatchdog("a")),
+                settings(plain.nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of()), "who", "why")),
+                settings(plain.withGap(new MeasuredGap(5, Duration.ofSeconds(3)))),
+                fenceReport(new FenceReport("a", new Incarnation(1, 1), true, "b", "", 7, "bmc", Duration.ZERO)),
+                fenceReport(new FenceCheck("a", "bmc", "b", "digest", Power.ON, null, Duration.ZERO, "", Instant.EPOCH, null)),
+                fenceReport(new PowerOnReport("a", 7, "b", true, "")));
+
+        assertThat(early).allSatisfy(record -> {
+            assertThat(new InputReader(NEWEST).read(new SchemaGate(OLDER).pass(record)).input().body()).isInstanceOf(Unreadable.class);
+            assertThat(new InputReader(NEWEST).read(new SchemaGate(NEWEST).pass(record)).input().body()).isNotInstanceOf(Unreadable.class);
+        });
+        assertThat(List.of(settings(plain), fenceReport(new FenceReport("a", new Incarnation(1, 1), true, "b", ""))))
+                .allSatisfy(record -> assertThat(new SchemaGate(OLDER).pass(record)).isSameAs(record));
+    }
+
+    private static Consumed settings(ClusterSettings settings) {
+        return record(TopicCatalogue.CLUSTER_SETTINGS, "cluster", settings);
+    }
+
+    private static Consumed fenceReport(Record report) {
+        return record(TopicCatalogue.FENCE_REPORTS, "a", report);
     }
 
     private static Consumed spec(BackupPolicy backup) {

@@ -145,12 +145,22 @@ public final class Operator {
     /**
      * Asks for other settings. A record of settings has no id of its own: its place on the log stands for it.
      *
-     * @throws Failure if it cannot be written, or is not answered in time
+     * @throws Failure if it cannot be written, or is not answered in time; and if the schemas in force would leave out a part of it
      */
     public Answer change(ClusterSettings next) {
+        requireCarried(next, access.codecs());
         try (Timeline events = Timeline.fromNow(access)) {
             Position written = write(record(TopicCatalogue.CLUSTER_SETTINGS, StateKey.CLUSTER, next));
             return await(events, written, decision -> toSettings(written, decision));
+        }
+    }
+
+    /** Older schemas would drop these fields without a word, and the rest would come into force. */
+    static void requireCarried(ClusterSettings next, Codecs codecs) {
+        if ((next.fencing() != null || next.gap() != null) && !codecs.of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next)) {
+            throw Failure.failed("the cluster still uses the previous release's schemas, which cannot carry "
+                    + (next.fencing() != null ? "power fencing" : "the measured gap of the log")
+                    + ". When all nodes run this release, run './holdfast schemas register' and try again");
         }
     }
 

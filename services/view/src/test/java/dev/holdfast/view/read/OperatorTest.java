@@ -3,9 +3,13 @@ package dev.holdfast.view.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.core.fence.FencingSettings;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.MeasuredGap;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.SchemaIds;
@@ -14,6 +18,7 @@ import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OperatorTest {
@@ -45,6 +50,19 @@ class OperatorTest {
     void olderSchemasTakeAHarmlessCommandWithoutWhatWasSeen() {
         OperatorCommand.Request start = new OperatorCommand.RequestStart("db");
         assertThat(Operator.asCarried(command(start, SEEN), OLDER)).isEqualTo(command(start, null));
+    }
+
+    @Test
+    void settingsAreNotWrittenWithoutWhatOlderSchemasCannotCarry() {
+        ClusterSettings plain = new ClusterSettings(1, "cluster", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", "");
+        Operator.requireCarried(plain, OLDER);
+
+        for (ClusterSettings next : List.of(
+                plain.nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of()), "", ""),
+                plain.withGap(new MeasuredGap(5, Duration.ofSeconds(3))))) {
+            Operator.requireCarried(next, Codecs.derivingIds());
+            assertThatThrownBy(() -> Operator.requireCarried(next, OLDER)).hasMessageContaining("holdfast schemas register");
+        }
     }
 
     @Test
