@@ -130,7 +130,9 @@ class FencingRuleTest {
         five.orders.carryOutAll();
         new Devices(five).withOwnBmc("a");
 
-        five.crash("a", "d", "e");
+        five.crashUntilSuspect("d");
+        five.crashUntilSuspect("e");
+        five.crash("a");
         five.beatsFor(Duration.ofSeconds(4));
 
         assertThat(five.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
@@ -266,12 +268,13 @@ class FencingRuleTest {
 
     @Test
     void aNodeThatRestartsWhileItCutsIsReplaced() {
-        ordered(tested());
+        Devices devices = tested();
+        ordered(devices);
 
         cluster.restart("b");
 
         assertThat(cluster.last(FencingWithdrawn.class).reason()).isEqualTo("b/1.1 is not live any more");
-        assertThat(cluster.last(FenceNode.class).by()).isEqualTo("c");
+        assertThat(devices.await(FenceNode.class).by()).isEqualTo("c");
     }
 
     @Test
