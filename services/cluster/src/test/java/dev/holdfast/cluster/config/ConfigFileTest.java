@@ -37,6 +37,14 @@ class ConfigFileTest {
     }
 
     @Test
+    void theWatchdogDeviceIsAPathAndStaysWhenTheFileIsWrittenAgain() throws IOException {
+        ConfigFile.write(file, read(OWN_MACHINES + "watchdog: /dev/watchdog1\n"));
+
+        assertThat(ConfigFile.watchdog(file)).contains(Path.of("/dev/watchdog1"));
+        assertThatThrownBy(() -> read(OWN_MACHINES + "watchdog: true\n")).hasMessageContaining("must be the path of a device");
+    }
+
+    @Test
     void aNodeKnowsItsIdAddressAndHostFromItsPlaceInTheCluster() throws IOException {
         NodeConfig node = read(GOOD);
 

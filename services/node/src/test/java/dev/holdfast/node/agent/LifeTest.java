@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
+import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guard.WatchdogDevice;
+import dev.holdfast.core.guard.WatchdogTrial;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.Incarnation;
@@ -21,6 +24,7 @@ import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LifeTest {
 
     private static final Incarnation FIRST = new Incarnation(1, 1);
+    private static final WatchdogDevice DEVICE = new WatchdogDevice("timer", List.of(Duration.ofSeconds(4), Duration.ofSeconds(8)));
 
     @TempDir
     private Path folder;
@@ -260,6 +265,51 @@ class LifeTest {
                         .await(Heartbeat.class, beat -> beat.settingsVersion() > 1)
                         .lease())
                 .isEqualTo(Timing.DEFAULT.lease());
+    }
+
+    @Test
+    void heartbeatsNameTheDeviceAndItsTimeoutAlsoUnderNewSettings() throws Exception {
+        node.guard.device = DEVICE;
+        life.begin();
+        Heartbeat first = node.log.await(Heartbeat.class, any -> true);
+
+        life.take(TestNode.settings(2, "cluster-1", TestNode.SETTINGS.heartbeatTopicId(), Timing.DEFAULT));
+
+        assertThat(first.guardKind()).isEqualTo("timer");
+        assertThat(first.wd()).hasSeconds(4);
+        assertThat(first.lease()).hasSeconds(8);
+        assertThat(node.log.await(Heartbeat.class, beat -> beat.settingsVersion() > 1).wd()).hasSeconds(8);
+    }
+
+    @Test
+    void noHeartbeatIsSentWithARefusedDevice() {
+        node.guard.device = DEVICE;
+        node.guard.refusals.put("device", Refusal.INVALID);
+
+        assertThatIOException().isThrownBy(life::begin).withMessageContaining("watchdog device");
+
+        assertThat(node.log.all(Heartbeat.class)).isEmpty();
+    }
+
+    @Test
+    void onlyTheOrderForThisIncarnationStopsTheFeedingOfTheDevice() throws Exception {
+        node.guard.device = DEVICE;
+        beginAndArm();
+
+        life.watchdog(trial(FIRST, false));
+        life.watchdog(trial(new Incarnation(1, 2), true));
+        assertThat(node.guard.calls).doesNotContain("beginTest");
+
+        life.watchdog(trial(FIRST, true));
+        long unfed = node.log.await(Heartbeat.class, beat -> beat.guardKind().equals("timer, not fed")).seq();
+        life.watchdog(new WatchdogEvent.WatchdogJudged("a", "command-1", null, "over"));
+
+        node.log.await(Heartbeat.class, beat -> beat.seq() > unfed && beat.guardKind().equals("timer"));
+        assertThat(node.guard.calls).endsWith("beginTest", "endTest");
+    }
+
+    private static WatchdogEvent trial(Incarnation of, boolean ordered) {
+        return new WatchdogEvent.WatchdogTestBegun("a", new WatchdogTrial("command-1", "timer", of, true, ordered, Duration.ZERO, null));
     }
 
     private void beginAndArm() throws Exception {
