@@ -17,12 +17,20 @@ import org.junit.jupiter.api.Test;
 class RequesterTest {
 
     @Test
-    void aNodeAsksForItsOwnDrainAndNothingElse() {
+    void aNodeAsksForItsOwnDrainAndNoOther() {
         Requester b = new Requester.Machine("b");
         assertThat(b.refusal(command(new OperatorCommand.ShutdownNode("b", ShutdownPolicy.FAILOVER, false)))).isEmpty();
         assertThat(b.refusal(command(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.FAILOVER, false)))).isPresent();
         assertThat(b.refusal(command(new OperatorCommand.ConfirmOff("b")))).isPresent();
         assertThat(b.refusal(Optional.empty())).isPresent();
+    }
+
+    @Test
+    void aNodeAsksForATestOfItsOwnFencingButCutsNoOther() {
+        Requester b = new Requester.Machine("b");
+        assertThat(b.refusal(command(new OperatorCommand.TestFencing("b", "bmc")))).isEmpty();
+        assertThat(b.refusal(command(new OperatorCommand.TestFencing("a", "bmc")))).isPresent();
+        assertThat(b.refusal(command(new OperatorCommand.CutPower("b", true)))).isPresent();
     }
 
     @Test

@@ -20,8 +20,8 @@ public final class AgentInput {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
     private static final Set<String> UNTRUE =
-            Set.of("action", "delay", "missing_as_off", "plug_separator", "port_as_ip", "help", "version");
-    private static final Set<String> LOCAL = Set.of("debug", "debug_file", "ssh_options");
+            Set.of("action", "option", "delay", "missing_as_off", "plug_separator", "port_as_ip", "help", "version");
+    private static final Set<String> LOCAL = Set.of("debug", "debug_file", "ssh_options", "exec");
     private static final Set<String> FALSE = Set.of("0", "no", "off", "false");
 
     private AgentInput() {}
