@@ -32,7 +32,8 @@ final class FenceCommands {
                 turn.decide(Rule.OPERATOR, new FenceEvent.FenceCheckOrdered(node.name(), command.id()));
                 yield Answer.yes("every live node reads the levels of " + node.name());
             }
-            case OperatorCommand.TestFencing test -> test(turn, node, command, test.level() == null ? levels.getFirst().name() : test.level());
+            case OperatorCommand.TestFencing test ->
+                test(turn, node, command, test.level() == null ? levels.getFirst().name() : test.level());
             case OperatorCommand.CutPower cut -> cut(turn, node, command.who(), cut.withGuests());
             case OperatorCommand.RestorePower restore -> restore(turn, node, command.who());
         };
@@ -62,7 +63,10 @@ final class FenceCommands {
                 .or(() -> Optional.ofNullable(FenceTests.obstacle(state, node)))
                 .or(() -> Optional.ofNullable(node.fencing().off())
                         .map(off -> "an earlier order may have left an outlet of " + node.name() + " off: ask again in a minute"))
-                .or(() -> state.guestsOn(node.name()).stream().map(guest -> whyStays(state, guest, node)).filter(Objects::nonNull).findFirst());
+                .or(() -> state.guestsOn(node.name()).stream()
+                        .map(guest -> whyStays(state, guest, node))
+                        .filter(Objects::nonNull)
+                        .findFirst());
         if (refusal.isPresent()) {
             return Answer.no(refusal.get());
         }
@@ -139,6 +143,7 @@ final class FenceCommands {
         List<String> reasons = PowerRules.levelsOf(state, node.name()).stream()
                 .map(level -> level.name() + ": " + node.fencing().level(level).whyNotUsed())
                 .toList();
-        return "no level of " + node.name() + " is used (" + String.join("; ", reasons) + "): see 'holdfast fence check " + node.name() + "'";
+        return "no level of " + node.name() + " is used (" + String.join("; ", reasons)
+                + "): see 'holdfast fence check " + node.name() + "'";
     }
 }

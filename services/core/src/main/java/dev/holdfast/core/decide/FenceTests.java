@@ -63,6 +63,11 @@ final class FenceTests {
         if (!node.isLive()) {
             return node.name() + " is not live: the test must see it fall silent";
         }
+        for (NodeState each : state.nodes().values()) {
+            if (each.watchdog() != null && each.watchdog().trial() != null) {
+                return "the watchdog of " + each.name() + " is being tested: its reset would look like a loss of power";
+            }
+        }
         return state.settings().nodes().stream()
                 .map(state::node)
                 .filter(other -> !other.isLive() && (state.isVoter(other.name()) || other.mayRunWhatItNames()))
@@ -144,7 +149,8 @@ final class FenceTests {
     private void switchingOn() {
         PowerCut off = node.fencing().off();
         if (off == null && test.failure() != null) {
-            end(false, test.failure() + (test.failure().endsWith("?") ? " Switched on again. The level is not used" : ". Switched on again"));
+            boolean asks = test.failure().endsWith("?");
+            end(false, test.failure() + (asks ? " Switched on again. The level is not used" : ". Switched on again"));
         } else if (off == null) {
             advance(FenceTestStage.REJOINING, name + " is switched on again");
         } else if (off.leftOff() != null || isOverdue()) {
@@ -203,7 +209,8 @@ final class FenceTests {
     }
 
     private void fail(String reason) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceTestAdvanced(name, test.commandId(), FenceTestStage.SWITCHING_ON, reason, true));
+        turn.decide(Rule.POWER_FENCING,
+                new FenceEvent.FenceTestAdvanced(name, test.commandId(), FenceTestStage.SWITCHING_ON, reason, true));
         PowerBack.want(turn, node, "its test has failed");
     }
 

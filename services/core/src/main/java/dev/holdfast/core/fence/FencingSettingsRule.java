@@ -40,7 +40,7 @@ public final class FencingSettingsRule {
             Set.of("action", "option", "delay", "missing_as_off", "plug_separator", "port_as_ip", "help", "version");
 
     private static final Set<String> SECRET_OPTIONS = Set.of("password", "passwd", "snmp_priv_passwd", "hexadecimal_kg", "token");
-    private static final Set<String> RUNS_PROGRAMS = Set.of("debug", "debug_file", "ssh_options", "use_sudo", "sudo", "exec");
+    private static final Set<String> RUNS_PROGRAMS = Set.of("debug", "debug_file", "ssh_options", "exec");
 
     /** Options that tell apart the machines behind one address. */
     private static final List<String> BEHIND_ADDRESS = List.of("target", "systems_uri", "managed", "suborg");

@@ -204,7 +204,8 @@ class FenceTestsTest {
         devices.set("c");
 
         assertThat(devices.ask(new OperatorCommand.TestFencing("a", "pdu")).answer()).startsWith("no other node can take db: ");
-        assertThat(devices.ask(new OperatorCommand.TestFencing("a", "ups")).answer()).isEqualTo("a has no level 'ups'; its levels are bmc, pdu");
+        assertThat(devices.ask(new OperatorCommand.TestFencing("a", "ups")).answer())
+                .isEqualTo("a has no level 'ups'; its levels are bmc, pdu");
         assertThat(devices.ask(new OperatorCommand.TestFencing("c", null)).answer()).startsWith("c has no fence level");
     }
 

@@ -291,7 +291,8 @@ class FencingRuleTest {
     void settingsThatBreakARuleAreRefusedWhoeverWroteThem() {
         tested().set("x", Devices.bmc("x"));
 
-        assertThat(cluster.last(ClusterEvent.SettingsRefused.class).reason()).isEqualTo("fencing.nodes.x is no node; the nodes are a, b, c");
+        assertThat(cluster.last(ClusterEvent.SettingsRefused.class).reason())
+                .isEqualTo("fencing.nodes.x is no node; the nodes are a, b, c");
     }
 
     private static Cause causeOf(Cluster cluster, Class<? extends Event> kind) {

@@ -117,7 +117,8 @@ class PowerBackTest {
         cutAndProven();
         cluster.beatsFor(Duration.ofMinutes(1));
 
-        assertThat(cluster.last(PowerLeftOff.class).reason()).isEqualTo("powerOnAfter is never; to switch it on, run 'holdfast fence on a'");
+        assertThat(cluster.last(PowerLeftOff.class).reason())
+                .isEqualTo("powerOnAfter is never; to switch it on, run 'holdfast fence on a'");
         assertThat(cluster.events(PowerOnNode.class)).isEmpty();
     }
 

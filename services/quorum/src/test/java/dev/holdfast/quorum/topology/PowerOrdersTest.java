@@ -6,10 +6,12 @@ import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOnNode;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
+import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -28,11 +30,7 @@ class PowerOrdersTest {
     @Test
     void ordersStandOnFenceCommandsAndTheViewFollowsThem() {
         try (PlayedCluster cluster = new PlayedCluster()) {
-            FencingSettings fencing = new FencingSettings(null, Duration.ofSeconds(1), null, Map.of("a", List.of(BMC)));
-            cluster.send(TopicCatalogue.CLUSTER_SETTINGS, "cluster", new ClusterSettings(
-                    1, "cluster-1", PlayedCluster.LOG_ID, List.of("a", "b", "c"), List.of(), Timing.FAST, ClusterSettings.COLD_START_WAIT,
-                    ClusterSettings.SUSPECT_ROUNDS, Map.of(), "test", "test", Map.of(), fencing, null));
-            cluster.beatFor(Duration.ofSeconds(2));
+            start(cluster);
             cluster.declare("db");
             cluster.startAsOrdered();
             cluster.send(TopicCatalogue.FENCE_REPORTS, "a", check("a", Power.UNKNOWN));
@@ -49,11 +47,42 @@ class PowerOrdersTest {
 
             assertThat(cluster.events()).containsSubsequence("FenceNode", "PowerReadOff", "NodeFenced", "PowerOnNode");
             assertThat(cluster.bodies(TopicCatalogue.FENCE_COMMANDS, PowerOnNode.class)).hasSize(1);
-            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, NodeState.class).stream().filter(node -> node.name().equals("a")))
-                    .last()
-                    .extracting(NodeState::fencing)
-                    .isEqualTo(cluster.folded().node("a").fencing());
+            assertThat(viewOfA(cluster)).isEqualTo(cluster.folded().node("a").fencing());
         }
+    }
+
+    @Test
+    void theViewFollowsWhenHeartbeatsAloneEndTheMemoryOfACut() {
+        try (PlayedCluster cluster = new PlayedCluster()) {
+            start(cluster);
+            cluster.send(TopicCatalogue.FENCE_REPORTS, "a", check("a", Power.UNKNOWN));
+            cluster.send(TopicCatalogue.FENCE_REPORTS, "a", check("b", Power.ON));
+            cluster.send(TopicCatalogue.OPERATOR_COMMANDS, "a",
+                    new OperatorCommand("1", "ann", "", PlayedCluster.NOW, new OperatorCommand.CutPower("a", false)));
+            for (int order = 0; order < 4; order++) {
+                FenceNode cut = cluster.last(FenceNode.class);
+                cluster.send(TopicCatalogue.FENCE_REPORTS, "a",
+                        new FenceReport("a", cut.incarnation(), false, cut.by(), "no answer", cut.order(), "", Duration.ZERO));
+            }
+            assertThat(viewOfA(cluster).off()).isNotNull();
+
+            cluster.beatFor(Duration.ofSeconds(16));
+
+            assertThat(viewOfA(cluster).off()).isNull();
+        }
+    }
+
+    private static void start(PlayedCluster cluster) {
+        FencingSettings fencing = new FencingSettings(null, Duration.ofSeconds(1), null, Map.of("a", List.of(BMC)));
+        cluster.send(TopicCatalogue.CLUSTER_SETTINGS, "cluster", new ClusterSettings(
+                1, "cluster-1", PlayedCluster.LOG_ID, List.of("a", "b", "c"), List.of(), Timing.FAST, ClusterSettings.COLD_START_WAIT,
+                ClusterSettings.SUSPECT_ROUNDS, Map.of(), "test", "test", Map.of(), fencing, null));
+        cluster.beatFor(Duration.ofSeconds(2));
+    }
+
+    private static NodeFencing viewOfA(PlayedCluster cluster) {
+        List<NodeState> views = cluster.bodies(TopicCatalogue.CLUSTER_STATE, NodeState.class);
+        return views.reversed().stream().filter(node -> node.name().equals("a")).findFirst().orElseThrow().fencing();
     }
 
     private static FenceCheck check(String by, Power power) {
