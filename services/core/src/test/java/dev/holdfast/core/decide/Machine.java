@@ -5,6 +5,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.roles.NodeRoles;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ final class Machine {
     long settingsVersion = 1;
     PoolHealth pool;
     MachineHost host;
+    NodeRoles roles;
     long seq;
     long ackedSeq;
     long acked = -1;
@@ -79,6 +81,6 @@ final class Machine {
         lastSentAt = clock(world);
         return new Heartbeat(
                 name, topicId, incarnation, bootId, seq, seen, ackedSeq, acked, lastSentAt, lease, wd, guardKind,
-                settingsVersion, running, pool, host);
+                settingsVersion, running, pool, host, roles);
     }
 }
