@@ -90,7 +90,9 @@ public final class GapRules {
         }
         NodeState node = turn.state().node(drill.node());
         boolean accepted = turn.decisions().stream()
-                .anyMatch(decision -> decision.event() instanceof ClusterEvent.CommandAnswered answer && answer.accepted());
+                .anyMatch(decision -> decision.event() instanceof ClusterEvent.CommandAnswered answer
+                        && answer.commandId().equals(command.id())
+                        && answer.accepted());
         if (accepted && node.roles() != null) {
             turn.observe(state ->
                     RoleObservation.gaps(state, node.name(), node.roles().gaps().announced(state.clock().now().plus(ANNOUNCED_FOR))));

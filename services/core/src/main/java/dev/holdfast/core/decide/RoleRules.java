@@ -75,8 +75,11 @@ final class RoleRules {
         } else if (left && move.role() == LeadingRole.DECISION_MAKER) {
             end(turn, from, holder.name().equals(move.to()), "the decision maker is on " + holder.name());
         } else if (left && (late || layout.isWell())) {
-            end(turn, from, guests(holder) < guests(from), "the controller and the log leaders are on " + holder.name());
-            gather(turn, RoleLayout.of(turn.state()));
+            boolean gained = guests(holder) < guests(from);
+            end(turn, from, gained, "the controller and the log leaders are on " + holder.name());
+            if (gained) {
+                gather(turn, RoleLayout.of(turn.state()));
+            }
         } else if (late) {
             end(turn, from, false, "the " + move.role().words() + " did not move within " + STEP_WITHIN.toSeconds() + " s");
         }

@@ -117,6 +117,19 @@ class RoleRulesTest {
     }
 
     @Test
+    void aControllerThatLandsOnAsBusyANodeIsAMissAndNothingFollowsIt() {
+        Cluster cluster = withGuestsOn(Cluster.ofThree(), "a", "b");
+        RoleHolders.are(cluster, "a", "a");
+        minutesPass(cluster, 10);
+
+        RoleHolders.are(cluster, "b", "a");
+        minutesPass(cluster, 19);
+
+        assertThat(cluster.last(RolesMoveEnded.class).moved()).isFalse();
+        assertThat(moves(cluster)).containsExactly("CONTROLLER a>c");
+    }
+
+    @Test
     void aMoveEndsWhenAVoterFallsSilent() {
         Cluster cluster = withGuestsOn(Cluster.ofThree(), "a");
         RoleHolders.are(cluster, "a", "a");
