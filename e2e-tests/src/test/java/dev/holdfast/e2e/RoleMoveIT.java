@@ -55,7 +55,8 @@ class RoleMoveIT {
                 report("decision maker", log, journal);
             }
 
-            assertThat(cluster.events(RolesMoveEnded.class)).hasSameSizeAs(cluster.events(MoveRoles.class)).allMatch(RolesMoveEnded::moved);
+            assertThat(cluster.events(RolesMoveEnded.class)).hasSameSizeAs(cluster.events(MoveRoles.class))
+                    .allMatch(RolesMoveEnded::moved);
             assertThat(cluster.events(NodeLapsed.class)).as("lapses").hasSize(lapses);
             assertThat(cluster.events(NodeJoined.class)).as("new incarnations").hasSize(joins);
             assertThat(cluster.events(StartGuest.class)).as("starts").hasSize(starts);
@@ -81,6 +82,7 @@ class RoleMoveIT {
     }
 
     private static void report(String step, TopicPauses log, TopicPauses journal) {
-        System.out.printf("%s: longest pause of the log %d ms, of decisions %d ms%n", step, log.take().toMillis(), journal.take().toMillis());
+        System.out.printf("%s: longest pause of the log %d ms, of decisions %d ms%n",
+                step, log.take().toMillis(), journal.take().toMillis());
     }
 }

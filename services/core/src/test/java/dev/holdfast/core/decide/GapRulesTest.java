@@ -177,7 +177,8 @@ class GapRulesTest {
 
     private void setQuick(Duration lease, MeasuredGap gap) {
         ClusterSettings present = cluster.state().settings();
-        cluster.read("cluster.settings", "cluster", present.next(present.version(), Timing.QUICK.withLease(lease), "test", "").withGap(gap));
+        cluster.read("cluster.settings", "cluster",
+                present.next(present.version(), Timing.QUICK.withLease(lease), "test", "").withGap(gap));
     }
 
     private void takeOn() {
