@@ -48,10 +48,20 @@ public enum Fault {
     HUNG_DISK("hung-disk", true, "a node's disk answers nothing for a while, or never again, and its guests cannot even be killed"),
     LOG_GAP("log-gap", true, "records of the heartbeat log are lost before they were read; the offsets show it"),
     LOG_TRUNCATED("log-truncated", true, "the heartbeat log is cut back behind what was read"),
+    AGENT_HANGS("agent-hangs", true, "a node's fence agents hang until they are killed"),
+    AGENT_LATE("agent-late", true, "a fence device switches off up to 8 s after it was told to, also when its agent is dead by then"),
+    BMC_SILENT("bmc-silent", true, "a BMC answers nothing"),
+    PDU_CONFUSED("pdu-confused", true, "the PDU does not know a node's outlets, and its agent takes that for off"),
+    OUTLET_TOUCHED("outlet-touched", true, "somebody switches an outlet or a machine on again right after it was switched off"),
+    ORDER_RE_READ("order-re-read", true, "a node reads all orders to switch power again"),
+    FENCER_DIES("fencer-dies", true, "the node that cuts the power of another dies meanwhile"),
+    FENCE_COMMAND("fence-command", true, "somebody tests, checks, switches off or switches on a node at the worst moment"),
+    LEVEL_CHANGED("level-changed", true, "a level is set to other outlets, perhaps those of another machine"),
     CLOCK_WRONG("clock-wrong", false, "a node's clock runs slower or faster than rho allows"),
     WATCHDOG_LATE("watchdog-late", false, "a guard kills later than the margin allows"),
     LOST_UNSEEN("lost-unseen", false, "acknowledged records vanish from the heartbeat log without a trace"),
-    FROZEN("frozen", false, "guard and guests stand still together and go on after the node was fenced");
+    FROZEN("frozen", false, "guard and guests stand still together and go on after the node was fenced"),
+    LEVEL_LIES("level-lies", false, "power cables are moved after the test, and nobody says so");
 
     private final String id;
     private final boolean assumed;
@@ -71,6 +81,15 @@ public enum Fault {
     /** Whether the protocol tolerates it. */
     public boolean isAssumed() {
         return assumed;
+    }
+
+    /** Whether it can happen only in a cluster with power fencing. */
+    public boolean needsPowerFencing() {
+        return switch (this) {
+            case AGENT_HANGS, AGENT_LATE, BMC_SILENT, PDU_CONFUSED, OUTLET_TOUCHED, ORDER_RE_READ, FENCER_DIES, FENCE_COMMAND,
+                    LEVEL_CHANGED, LEVEL_LIES -> true;
+            default -> false;
+        };
     }
 
     public String sentence() {

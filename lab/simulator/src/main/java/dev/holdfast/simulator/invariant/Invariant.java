@@ -49,6 +49,9 @@ public abstract class Invariant {
     /** A node read that its present incarnation is fenced. */
     public void readOwnFence(String node, Incarnation incarnation) {}
 
+    /** Something happened to the power of a machine. */
+    public void power(PowerStep step) {}
+
     /** A volume changed hands. */
     public void volume(VolumeChange change) {}
 

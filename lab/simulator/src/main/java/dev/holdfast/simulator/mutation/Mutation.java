@@ -1,6 +1,18 @@
 package dev.holdfast.simulator.mutation;
 
 import static dev.holdfast.simulator.fault.Fault.*;
+import static dev.holdfast.simulator.fault.Fault.AGENT_LATE;
+import static dev.holdfast.simulator.fault.Fault.BMC_SILENT;
+import static dev.holdfast.simulator.fault.Fault.FENCE_COMMAND;
+import static dev.holdfast.simulator.fault.Fault.LEVEL_CHANGED;
+import static dev.holdfast.simulator.fault.Fault.LOG_GAP;
+import static dev.holdfast.simulator.fault.Fault.ORDER_RE_READ;
+import static dev.holdfast.simulator.fault.Fault.OUTLET_TOUCHED;
+import static dev.holdfast.simulator.fault.Fault.PDU_CONFUSED;
+import static dev.holdfast.simulator.fault.Fault.POWER_LOSS;
+import static dev.holdfast.simulator.fault.Fault.SLOW_LOG;
+import static dev.holdfast.simulator.fault.Fault.STALL;
+import static dev.holdfast.simulator.fault.Fault.UNASKED_REPORT;
 
 import dev.holdfast.simulator.fault.Fault;
 import java.util.Arrays;
@@ -75,7 +87,35 @@ public enum Mutation {
     COLD_START_UNNOTICED("cold-start-unnoticed", "after a cold start a replica is promoted before coldStartWait is over",
             ColdStartMutations::unnoticed, COLD_START, DRIFT),
     COLD_START_ENDLESS("cold-start-endless", "after a cold start the missing machine is awaited for ever",
-            ColdStartMutations::endless, COLD_START, DRIFT);
+            ColdStartMutations::endless, COLD_START, DRIFT),
+    SILENCE_WAITS_FOR_AGENT("silence-waits-for-agent", "silence does not fence a node that has a fence level",
+            PowerMutations::silenceWaitsForAgent, BMC_SILENT, POWER_LOSS),
+    CUT_ON_STALL("cut-on-stall", "heartbeats that were written into a stall of the log count for patience",
+            PowerMutations::cutOnStall, STALL, BMC_SILENT),
+    CUT_WHILE_FROZEN("cut-while-frozen", "a cut is ordered while the log is in doubt",
+            PowerMutations::cutWhileFrozen, LOG_GAP, BMC_SILENT),
+    ORDER_READ_AGAIN("order-read-again", "an old order to cut the power is carried out again",
+            CutMutations::orderReadAgain, ORDER_RE_READ),
+    ORDER_NOT_COMPARED("order-not-compared", "any report that names the incarnation answers the open order",
+            PowerMutations::orderNotCompared, UNASKED_REPORT, AGENT_LATE),
+    BEAT_LEAVES_ORDER_OPEN("beat-leaves-order-open", "the answer to an order counts though the node has sent a heartbeat since",
+            PowerMutations::beatLeavesOrderOpen, AGENT_LATE, SLOW_LOG),
+    SUCCESS_BEFORE_OFF("success-before-off", "an agent's success counts, and the power is not read back",
+            CutMutations::successBeforeOff, AGENT_LATE),
+    CACHED_STATUS("cached-status", "what was read for an earlier order counts as proof",
+            CutMutations::cachedStatus, BMC_SILENT),
+    ONE_OUTLET("one-outlet", "only the first outlet of a level is switched and read",
+            CutMutations::oneOutlet, BMC_SILENT),
+    READ_AS_YOU_GO("read-as-you-go", "an outlet is read before the next one is switched off",
+            CutMutations::readAsYouGo, OUTLET_TOUCHED, BMC_SILENT),
+    ALREADY_OFF_COUNTS("already-off-counts", "off counts though the outlet was never read as on",
+            CutMutations::alreadyOffCounts, PDU_CONFUSED, BMC_SILENT),
+    UNTESTED_LEVEL("untested-level", "a level is used that has passed no test",
+            PowerMutations::untestedLevel, BMC_SILENT),
+    TRUST_KEPT("trust-kept", "a level stays trusted when its settings change",
+            PowerMutations::trustKept, LEVEL_CHANGED, BMC_SILENT),
+    ON_BESIDE_OFF("on-beside-off", "a node is switched on while an agent may still switch it off",
+            PowerMutations::onBesideOff, AGENT_LATE, FENCE_COMMAND);
 
     private final String id;
     private final String sentence;

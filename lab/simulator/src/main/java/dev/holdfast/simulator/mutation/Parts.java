@@ -4,7 +4,12 @@ import dev.holdfast.core.agent.DiskRule;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.StartRule;
 import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.fence.CutRule;
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.LevelSteps;
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.lease.ChainedLease;
 import dev.holdfast.core.lease.Lease;
@@ -14,6 +19,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.VolumeRule;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * What the simulated cluster is made of where safety hangs on it. Each method is the product's own code; a mutation
@@ -88,6 +94,20 @@ public class Parts {
 
     /** Whether an incarnation ends when it reads that it is fenced. */
     public boolean lapsesAtOwnFence() {
+        return true;
+    }
+
+    public CutRule.Verdict judgeCut(PowerOrder order, CutRule.Facts facts) {
+        return CutRule.judge(order, facts);
+    }
+
+    /** @param provenBefore whether this level has read the machine as off for an earlier order */
+    public LevelSteps cutSteps(FenceNode order, FenceLevel level, Set<String> readOn, boolean provenBefore) {
+        return LevelSteps.cut(level, readOn);
+    }
+
+    /** Whether an agent says that it has switched off only once the device has. */
+    public boolean awaitsOff(FenceNode order) {
         return true;
     }
 

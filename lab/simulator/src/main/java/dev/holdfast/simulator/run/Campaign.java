@@ -15,6 +15,7 @@ import java.util.Set;
 public final class Campaign {
 
     private static final int TOLD_EVERY_NANOS = 1_000_000_000;
+    private static final int POWER_FENCING_EVERY = 4;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /**
@@ -44,8 +45,17 @@ public final class Campaign {
             }
         }
 
-        Simulation.Order order(long seed) {
-            return new Simulation.Order(seed, nodes, faults, Parts.REAL, Set.of());
+        /** With a whole set of faults every fourth seed is run a second time, with power fencing. A list of faults gets what it needs. */
+        List<Simulation.Order> orders(long seed) {
+            if (!faults.containsAll(Fault.assumed())) {
+                return List.of(order(seed, Simulation.Fencing.neededBy(faults)));
+            }
+            Simulation.Order plain = order(seed, Simulation.Fencing.SILENCE);
+            return seed % POWER_FENCING_EVERY == 0 ? List.of(plain, order(seed, Simulation.Fencing.POWER)) : List.of(plain);
+        }
+
+        private Simulation.Order order(long seed, Simulation.Fencing fencing) {
+            return new Simulation.Order(seed, nodes, faults, Parts.REAL, Set.of(), fencing);
         }
     }
 
@@ -91,13 +101,14 @@ public final class Campaign {
         long events = 0;
         long violations = 0;
         for (long i = 0; i < plan.seeds(); i++) {
-            Simulation.Order order = plan.order(plan.from() + i);
-            Simulation.Result result = Simulation.run(order, Story.untold());
-            events += result.events();
-            coverage.add(result.coverage());
-            if (result.violation() != null) {
-                violations++;
-                listener.violated(order, result);
+            for (Simulation.Order order : plan.orders(plan.from() + i)) {
+                Simulation.Result result = Simulation.run(order, Story.untold());
+                events += result.events();
+                coverage.add(result.coverage());
+                if (result.violation() != null) {
+                    violations++;
+                    listener.violated(order, result);
+                }
             }
             if (System.nanoTime() - told >= TOLD_EVERY_NANOS) {
                 told = System.nanoTime();

@@ -28,8 +28,8 @@ public final class MutationSearch {
     public static Outcome run(Mutation mutation, long from, long most, int nodes) {
         long events = 0;
         for (long i = 0; i < most; i++) {
-            Simulation.Order order =
-                    new Simulation.Order(from + i, nodes, mutation.faults(), mutation.parts(), Set.of());
+            Simulation.Order order = new Simulation.Order(
+                    from + i, nodes, mutation.faults(), mutation.parts(), Set.of(), Simulation.Fencing.neededBy(mutation.faults()));
             Simulation.Result result = Simulation.run(order, Story.untold());
             events += result.events();
             if (result.violation() != null && isFineWithout(order)) {
@@ -42,7 +42,7 @@ public final class MutationSearch {
     /** A seed counts only if the product as it is comes through it. */
     private static boolean isFineWithout(Simulation.Order order) {
         Simulation.Order real =
-                new Simulation.Order(order.seed(), order.nodes(), order.faults(), Parts.REAL, Set.of());
+                new Simulation.Order(order.seed(), order.nodes(), order.faults(), Parts.REAL, Set.of(), order.fencing());
         return Simulation.run(real, Story.untold()).violation() == null;
     }
 }

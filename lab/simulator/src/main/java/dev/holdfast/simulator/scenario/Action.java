@@ -30,6 +30,12 @@ public sealed interface Action {
 
     record Heal(String node) implements OnNode {}
 
+    /** The node's BMC answers nothing from now on. */
+    record SilenceBmc(String node) implements OnNode {}
+
+    /** The fence agents that the node runs hang from now on, until they are killed. */
+    record HangAgents(String node) implements OnNode {}
+
     /** The guard dies and its guests with it; the machine starts another one. */
     record KillGuard(String node) implements OnNode {}
 

@@ -48,7 +48,7 @@ public final class Commands {
     /**
      * A kind of command.
      *
-     * @param written with NODE, NODES, GUEST, COUNT and TIME for what is given
+     * @param written with NODE, NODES, GUEST, LEVEL, COUNT and TIME for what is given
      */
     public record Form(String written, String sentence) {}
 
@@ -93,6 +93,14 @@ public final class Commands {
                 (cast, given) -> List.of(new Action.Start(cast.node(given[0]))));
         verb("fence confirm NODE", "a person has seen it without power",
                 (cast, given) -> asked(new OperatorCommand.ConfirmOff(cast.node(given[0]))));
+        verb("fence test NODE --level LEVEL", "its guests move away, and its power is cut and restored",
+                (cast, given) -> asked(new OperatorCommand.TestFencing(cast.node(given[0]), given[1])));
+        verb("fence off NODE", "a person has its power cut",
+                (cast, given) -> asked(new OperatorCommand.CutPower(cast.node(given[0]), false)));
+        verb("fence on NODE", "a person has it switched on",
+                (cast, given) -> asked(new OperatorCommand.RestorePower(cast.node(given[0]))));
+        verb("silence bmc of NODES", "their BMCs answer nothing any more", (cast, given) -> cast.each(given[0], Action.SilenceBmc::new));
+        verb("hang agents on NODES", "the fence agents that they run hang", (cast, given) -> cast.each(given[0], Action.HangAgents::new));
         verb("node maintenance on NODE", "guests leave it, and it takes none",
                 (cast, given) -> asked(new OperatorCommand.BeginMaintenance(cast.node(given[0]))));
         verb("node maintenance off NODE", "it takes guests again",
@@ -165,6 +173,7 @@ public final class Commands {
                 .replace("NODES", "(\\S+(?:(?:,\\s*|\\s+)\\S+)*)")
                 .replace("NODE", "(\\S+)")
                 .replace("GUEST", "(\\S+)")
+                .replace("LEVEL", "(\\S+)")
                 .replace("COUNT", "(\\d{1,4})")
                 .replace("TIME", "(.+)")
                 .replace(" ", "\\s+");

@@ -47,9 +47,11 @@ public record Performance(Scenario scenario, List<List<Timed>> timelines, String
         try {
             if (!scenario.dark()) {
                 setTheStage(scenario, run);
+                begins = run.now();
             }
             for (Step step : scenario.steps()) {
-                step.actions().forEach(action -> run.at(begins.plus(step.at()), action));
+                Duration at = begins.plus(step.at());
+                step.actions().forEach(action -> run.at(at, action));
             }
             run.runUntil(begins.plus(scenario.end()));
             run.end();
@@ -76,8 +78,10 @@ public record Performance(Scenario scenario, List<List<Timed>> timelines, String
     private static void setTheStage(Scenario scenario, ScriptedRun run) {
         List<CastGuest> there = scenario.guests().stream().filter(guest -> !isAddedLater(scenario, guest)).toList();
         run.powerOnAll();
-        there.forEach(guest -> run.at(DECLARED, new Action.Declare(guest.spec())));
-        run.runUntil(MOVED);
+        run.testLevels();
+        Duration tested = run.now();
+        there.forEach(guest -> run.at(tested.plus(DECLARED), new Action.Declare(guest.spec())));
+        run.runUntil(tested.plus(MOVED));
         for (CastGuest guest : there) {
             boolean elsewhere = guest.startsOn() != null
                     && run.runner(guest.name()).filter(node -> !node.equals(guest.startsOn())).isPresent();
@@ -85,7 +89,7 @@ public record Performance(Scenario scenario, List<List<Timed>> timelines, String
                 run.act(new Action.Ask(new OperatorCommand.Switchover(guest.name(), guest.startsOn())));
             }
         }
-        run.runUntil(BEGINS);
+        run.runUntil(tested.plus(BEGINS));
         there.forEach(guest -> requireReady(run, guest));
     }
 

@@ -14,7 +14,7 @@ public final class ScenarioReader {
 
     /** A line that says what is there. */
     private static final Pattern FACT =
-            Pattern.compile("(nodes|profile|decision maker|cold start waits|begins|seed|guest)\\s\\s+(\\S.*)");
+            Pattern.compile("(nodes|profile|decision maker|cold start waits|power fencing|begins|seed|guest)\\s\\s+(\\S.*)");
     private static final Pattern COMMAND = Pattern.compile("at (\\S+ ?[smh])\\s+(\\S.*)");
     private static final Pattern REAL = Pattern.compile("\\s+real\\s+(\\S.*)");
     private static final String END = "end";
@@ -28,6 +28,7 @@ public final class ScenarioReader {
     private Timing timing = Timing.DEFAULT;
     private String decisionMakerOn;
     private Duration coldStartWait = ClusterSettings.COLD_START_WAIT;
+    private PowerFencing fencing;
     private boolean dark;
     private long seed = 1;
     private boolean expectsAnything;
@@ -99,7 +100,7 @@ public final class ScenarioReader {
         } else {
             throw new IllegalArgumentException("'" + line.strip() + "' is not allowed here; "
                     + (opened == null
-                            ? "facts are nodes, profile, decision maker, cold start waits, begins, seed and guest,"
+                            ? "facts are nodes, profile, decision maker, cold start waits, power fencing, begins, seed and guest,"
                                     + " with two blanks before the value"
                             : "below a command are lines that begin with + or real, or 'nothing happens'"));
         }
@@ -117,6 +118,7 @@ public final class ScenarioReader {
                 decisionMakerOn = value.substring(3).strip();
             }
             case "cold start waits" -> coldStartWait = Times.parse(name, value);
+            case "power fencing" -> fencing = PowerFencing.parse(value);
             case "begins" -> {
                 if (!value.equals("dark") && !value.equals("running")) {
                     throw new IllegalArgumentException("begins is '" + value + "'; it must be dark or running");
@@ -173,7 +175,7 @@ public final class ScenarioReader {
         check(!steps.isEmpty(), "there is no command; one must be like 'at 0 s  power off a'");
         if (mistakes.isEmpty()) {
             try {
-                setting = new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed);
+                setting = new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing);
             } catch (IllegalArgumentException wrong) {
                 check(false, wrong.getMessage());
             }

@@ -46,7 +46,10 @@ public final class ScriptedRun {
         this.seen = new Seen(onlooker);
         this.cluster = new SteadyCluster(
                 setting.voters(), setting.others(), setting.timing(), setting.coldStartWait(),
-                setting.decisionMakerOn(), setting.seed(), seen);
+                setting.decisionMakerOn(),
+                setting.fencing() == null ? List.of() : setting.fencing().levels(),
+                setting.fencing() == null ? Duration.ZERO : setting.fencing().powerOnAfter(),
+                setting.seed(), seen);
     }
 
     // ---- what is done
@@ -54,6 +57,13 @@ public final class ScriptedRun {
     /** Switches all nodes on, now. */
     public void powerOnAll() {
         setting.nodes().forEach(node -> act(new Action.PowerOn(node)));
+    }
+
+    /** Lets time pass until every fence level is tested; none if there are none. */
+    public void testLevels() {
+        if (setting.fencing() != null) {
+            cluster.testLevels();
+        }
     }
 
     /**
@@ -106,6 +116,8 @@ public final class ScriptedRun {
             case Action.Thaw thaw -> cluster.thaw(thaw.node());
             case Action.Cut cut -> cluster.cut(cut.node());
             case Action.Heal heal -> cluster.heal(heal.node());
+            case Action.SilenceBmc silence -> cluster.silenceBmc(silence.node());
+            case Action.HangAgents hang -> cluster.hangAgents(hang.node());
             case Action.KillGuard kill -> cluster.killGuard(kill.node());
             case Action.KillServices kill -> cluster.killServices(kill.node());
             case Action.Stop stop -> cluster.stop(stop.node());

@@ -13,9 +13,10 @@ import java.util.Set;
  * @param coldStartWait see {@link ClusterSettings#coldStartWait()}
  * @param decisionMakerOn where the decision maker is whenever it can be there; null for the first node that can have it
  * @param seed decides how long each machine takes to boot, and so when each beats; all else is fixed
+ * @param fencing null for none
  */
 public record Setting(
-        List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed) {
+        List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed, PowerFencing fencing) {
 
     private static final int FEWEST = 3;
     private static final int MOST = 7;
@@ -26,6 +27,11 @@ public record Setting(
         require(Set.copyOf(nodes).size() == nodes.size(), "nodes is " + nodes + "; name each once");
         require(decisionMakerOn == null || nodes.contains(decisionMakerOn),
                 "decisionMakerOn is " + decisionMakerOn + "; the nodes are " + nodes);
+    }
+
+    /** One without power fencing. */
+    public Setting(List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed) {
+        this(nodes, timing, coldStartWait, decisionMakerOn, seed, null);
     }
 
     /** These nodes with that timing, and otherwise what a new cluster has. */

@@ -3,6 +3,7 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.decide.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Input;
@@ -263,6 +264,8 @@ final class Decider {
                 world.log.write(world.log.events, applied.entity(), new Published(applied));
             case NodeEvent.NodeFenced fenced ->
                 world.log.write(world.log.events, fenced.entity(), new Published(fenced));
+            case PowerOrder order -> world.log.write(world.log.fenceCommands, order.node(), new Published(order));
+            case NodeEvent other when world.rack != null -> world.log.write(world.log.events, other.node(), new Published(other));
             default -> { }
         }
     }

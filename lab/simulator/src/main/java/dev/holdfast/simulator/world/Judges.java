@@ -9,14 +9,20 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.invariant.AnswersInTime;
 import dev.holdfast.simulator.invariant.EpochsNeverRepeat;
 import dev.holdfast.simulator.invariant.EvidenceSuffices;
+import dev.holdfast.simulator.invariant.FalseFenceIsShort;
 import dev.holdfast.simulator.invariant.FencedNeverActs;
+import dev.holdfast.simulator.invariant.FencingEnds;
 import dev.holdfast.simulator.invariant.Invariant;
 import dev.holdfast.simulator.invariant.LeaseIsUnbroken;
 import dev.holdfast.simulator.invariant.LeaseStep;
+import dev.holdfast.simulator.invariant.LiveIsNeverFenced;
 import dev.holdfast.simulator.invariant.NoDoubleRun;
+import dev.holdfast.simulator.invariant.NoNeedlessCut;
 import dev.holdfast.simulator.invariant.NoRollback;
 import dev.holdfast.simulator.invariant.NoSilentLoss;
+import dev.holdfast.simulator.invariant.OffIsTrue;
 import dev.holdfast.simulator.invariant.OwnFenceEndsLease;
+import dev.holdfast.simulator.invariant.PowerStep;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.RunningIsPossible;
 import dev.holdfast.simulator.invariant.StateIsItsFold;
@@ -27,6 +33,7 @@ import dev.holdfast.simulator.mutation.Parts;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 
 /** All invariants of a run, told of everything. */
 final class Judges {
@@ -44,6 +51,18 @@ final class Judges {
                 new EpochsNeverRepeat(), new EvidenceSuffices(rho), new NoSilentLoss(), new NoRollback(),
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
                 new AnswersInTime(), new OwnFenceEndsLease()));
+    }
+
+    /** These, and those of power fencing. */
+    Judges withPowerFencing() {
+        List<Invariant> power =
+                List.of(new OffIsTrue(), new NoNeedlessCut(), new LiveIsNeverFenced(), new FalseFenceIsShort(), new FencingEnds());
+        return new Judges(Stream.concat(power.stream(), all.stream()).toList());
+    }
+
+    /** What must hold even if a level lies, when guests may run twice for a moment. */
+    static Judges ofDamage() {
+        return new Judges(List.of(new LiveIsNeverFenced(), new FalseFenceIsShort()));
     }
 
     Judges(List<Invariant> all) {
@@ -101,6 +120,12 @@ final class Judges {
     void readOwnFence(String node, Incarnation incarnation) {
         for (Invariant each : all) {
             each.readOwnFence(node, incarnation);
+        }
+    }
+
+    void power(PowerStep step) {
+        for (Invariant each : all) {
+            each.power(step);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.decide.SettingsRule;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
+import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.message.ClusterSettings;
@@ -47,6 +48,8 @@ final class Life extends Services {
     private Incarnation incarnation;
     private Beating beating;
     private Feeder feeder;
+    private Fencer fencer;
+    private Reader powerOrders;
     private boolean stopping;
     private boolean first = true;
     private long begunAt;
@@ -145,6 +148,11 @@ final class Life extends Services {
         readers.add(new Reader(world, this, world.log.replicaCommands, orders::read));
         Reader news = new Reader(world, this, world.log.events, this::readEvents);
         readers.add(news);
+        if (world.rack != null) {
+            fencer = new Fencer(this, settings);
+            powerOrders = new Reader(world, this, world.log.fenceCommands, fencer::readOrders);
+            readers.add(powerOrders);
+        }
         leaseOrigin = machine.leaseNow();
         Pulse pulse = new Pulse(
                 machine.name, settings.heartbeatTopicId(), incarnation, machine.bootId,
@@ -369,7 +377,11 @@ final class Life extends Services {
 
     private void readEvents(List<Logged> records) {
         for (Logged record : records) {
-            switch (((Published) record.input().body()).event()) {
+            Event event = ((Published) record.input().body()).event();
+            if (fencer != null) {
+                fencer.read(event);
+            }
+            switch (event) {
                 case SettingsApplied(ClusterSettings next) -> {
                     if (SettingsRule.refusalByNode(settings, next) == null) {
                         beating.offer(next.version(), next.timing());
@@ -402,6 +414,14 @@ final class Life extends Services {
 
     void readAgain(long records) {
         readers.stream().skip(1).forEach(reader -> reader.goBack(records));
+    }
+
+    /** From their beginning; false if it reads none yet. */
+    boolean readPowerOrdersAgain() {
+        if (powerOrders != null) {
+            powerOrders.goBack(world.log.fenceCommands.end());
+        }
+        return powerOrders != null;
     }
 
     // ---- an orderly end

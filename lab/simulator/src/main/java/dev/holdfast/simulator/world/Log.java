@@ -23,7 +23,8 @@ final class Log {
     final Topic replicaReports = new Topic("replica.reports", false);
     final Topic guestCommands = new Topic("guest.commands", false);
     final Topic replicaCommands = new Topic("replica.commands", false);
-    /** What nodes follow of all that was decided: settings that came into force, and fences. */
+    final Topic fenceCommands = new Topic("fence.commands", false);
+    /** What nodes follow of all that was decided: settings that came into force, fences, and what power fencing needs. */
     final Topic events = new Topic("cluster.events", false);
     /** What the decision maker reads. */
     final List<Topic> inputs =

@@ -2,8 +2,10 @@ package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.RestartPause;
+import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.invariant.PowerStep;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +21,7 @@ final class Machine {
     final boolean bareWatchdog;
     Disk disk = new Disk();
     final Link link;
+    final Supply supply = new Supply(this);
     final Set<Machine> cutPeers = new HashSet<>();
 
     /** Guests of which so many more starts fail here, which may be counted together with other machines. */
@@ -69,6 +72,7 @@ final class Machine {
     long silentGuestsUntil;
     private long diskHangsUntil;
     long lateKill;
+    long agentsHangUntil;
     Trap trap;
     /** How often the place of the trap is passed before. */
     int trapPasses;
@@ -110,7 +114,8 @@ final class Machine {
     // ---- power
 
     void powerOn() {
-        if (powered || lost) {
+        supply.plugged |= !lost;
+        if (powered || lost || !supply.isSwitchedOn()) {
             return;
         }
         powered = true;
@@ -133,11 +138,20 @@ final class Machine {
         world.log.changed();
     }
 
+    /** Its plug is pulled, and its BMC dies too. */
     void powerOff() {
+        supply.plugged = false;
+        supply.bmc.forget();
+        losePower(null);
+    }
+
+    /** @param order by which order; null if by none */
+    void losePower(FenceNode order) {
         if (!powered) {
             return;
         }
         world.note(() -> name + ": power lost");
+        world.invariants.power(new PowerStep.Lost(name, order, world.now()));
         powered = false;
         if (guard != null) {
             guard.die();
@@ -242,6 +256,9 @@ final class Machine {
         id = other;
         disk = new Disk();
         refused = false;
+        if (world.rack != null && world.chance.oneIn(2)) {
+            world.rack.moveCables(this);
+        }
         lost = false;
     }
 

@@ -1,7 +1,10 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.core.message.FenceCheck;
+import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReplicaReport;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -67,6 +70,9 @@ final class Reports {
         return switch (report) {
             case GuestReport guest -> guest.guest();
             case ReplicaReport replica -> replica.guest();
+            case FenceReport fence -> fence.node();
+            case FenceCheck check -> check.node();
+            case PowerOnReport on -> on.node();
             default -> "";
         };
     }

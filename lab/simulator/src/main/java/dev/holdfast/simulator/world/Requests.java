@@ -16,9 +16,16 @@ final class Requests {
 
     private final World world;
     private final List<String> guests;
+    private final String prefix;
     private int commands;
 
     Requests(World world, List<String> guests) {
+        this(world, guests, "command-");
+    }
+
+    /** @param prefix of the ids of its commands */
+    Requests(World world, List<String> guests, String prefix) {
+        this.prefix = prefix;
         this.world = world;
         this.guests = guests;
     }
@@ -87,7 +94,7 @@ final class Requests {
     /** Asks, and returns the id of the command. */
     String ask(Request request) {
         commands++;
-        String id = "command-" + commands;
+        String id = prefix + commands;
         world.note(() -> "somebody asks " + request);
         world.log.write(world.log.operator, request.target(), new OperatorCommand(
                 id, "somebody", "simulated", Instant.EPOCH, request));
@@ -111,7 +118,7 @@ final class Requests {
         double rho = chance.oneIn(8) ? TimingRule.SMALLEST_RHO / 2 : world.rho();
         Timing timing = new Timing(
                 next.profile(), next.beat(), next.lease(), next.wd(), next.feed(), next.margin(), rho);
-        write(Setup.settings(now.version() + (hasty ? 0 : 1), now.voters(), now.nonVoters(), timing));
+        write(now.next(now.version() - (hasty ? 1 : 0), timing, "simulator", "simulated"));
     }
 
     private void write(ClusterSettings made) {

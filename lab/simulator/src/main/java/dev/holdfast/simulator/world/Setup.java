@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
@@ -55,6 +56,13 @@ final class Setup {
         return new ClusterSettings(
                 version, "cluster-1", TOPIC_ID, voters, others, timing, Duration.ofSeconds(15),
                 ClusterSettings.SUSPECT_ROUNDS, Map.of(), "simulator", "simulated");
+    }
+
+    /** The first settings, with power fencing from the beginning. */
+    static ClusterSettings with(ClusterSettings first, FencingSettings fencing) {
+        return new ClusterSettings(
+                first.version(), first.clusterId(), first.heartbeatTopicId(), first.voters(), first.nonVoters(), first.timing(),
+                first.coldStartWait(), first.suspectRounds(), first.nodeKeys(), first.who(), first.why(), first.addresses(), fencing, null);
     }
 
     static GuestSpec guest(String name, Chance chance) {

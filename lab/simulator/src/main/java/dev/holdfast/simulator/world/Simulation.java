@@ -22,20 +22,39 @@ public final class Simulation {
     private static final long BACK_OFFS = 150 * Chance.SECOND;
     private static final long FOR_GOOD = 86_400 * Chance.SECOND;
 
+    /** How the nodes of a run are fenced. */
+    public enum Fencing {
+        /** Faults that need power fencing are left out. */
+        SILENCE,
+        POWER,
+        /** As POWER, but judged only by what must hold even if a level lies. */
+        POWER_THAT_MAY_LIE;
+
+        /** Power fencing if one of the faults needs it. */
+        public static Fencing neededBy(List<Fault> faults) {
+            return faults.stream().anyMatch(Fault::needsPowerFencing) ? POWER : SILENCE;
+        }
+    }
+
     /**
      * What is to be run.
      *
      * @param leftOut indices of planned faults that are not to happen
      */
-    public record Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut) {
+    public record Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing) {
 
         public Order {
             faults = List.copyOf(faults);
             leftOut = Set.copyOf(leftOut);
         }
 
+        /** One without power fencing. */
+        public Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut) {
+            this(seed, nodes, faults, parts, leftOut, Fencing.SILENCE);
+        }
+
         public Order without(Set<Integer> indices) {
-            return new Order(seed, nodes, faults, parts, indices);
+            return new Order(seed, nodes, faults, parts, indices, fencing);
         }
     }
 
@@ -56,13 +75,15 @@ public final class Simulation {
     private final ColdStarts coldStarts;
     private final Strikes strikes;
     private final List<Planned> plan;
+    private final Chance setting;
+    private final PowerSetup power;
 
     private Simulation(Order order, Story story) {
         this.order = order;
         Chance chance = new Chance(order.seed());
-        Chance setting = new Chance(chance.seed());
+        this.setting = new Chance(chance.seed());
         this.world = new World(
-                new Chance(chance.seed()), order.parts(), Judges.everything(order.parts(), this::rho), coverage, story);
+                new Chance(chance.seed()), order.parts(), judges(), coverage, story);
         int count = setting.oneIn(2) ? 1 : 2 + setting.below(3);
         for (int i = 0; i < count; i++) {
             guests.add("guest-" + (i + 1));
@@ -86,7 +107,23 @@ public final class Simulation {
         this.coldStarts = new ColdStarts(world);
         this.strikes = new Strikes(world, guests, coldStarts);
         this.plan = List.copyOf(plan(new Chance(chance.seed()), timing));
-        begin(setting, Setup.settings(1, voters, others, timing));
+        this.power = new PowerSetup(world, strikes.requests, this::runUntil);
+        ClusterSettings settings = Setup.settings(1, voters, others, timing);
+        if (order.fencing() != Fencing.SILENCE) {
+            settings = Setup.with(settings, PowerSetup.install(world, settings.nodes(), new Chance(chance.seed())));
+        }
+        world.log.write(world.log.settings, "cluster", settings);
+        for (Machine machine : world.machines) {
+            world.in(world.chance.millis(0, 500), machine::powerOn);
+        }
+    }
+
+    private Judges judges() {
+        return switch (order.fencing()) {
+            case SILENCE -> Judges.everything(order.parts(), this::rho);
+            case POWER -> Judges.everything(order.parts(), this::rho).withPowerFencing();
+            case POWER_THAT_MAY_LIE -> Judges.ofDamage();
+        };
     }
 
     private double rho() {
@@ -108,6 +145,7 @@ public final class Simulation {
     /** Some kinds of faults only, so that runs differ in kind; each several times. */
     private List<Planned> plan(Chance chance, Timing timing) {
         List<Fault> kinds = new ArrayList<>(order.faults());
+        kinds.removeIf(fault -> fault.needsPowerFencing() && order.fencing() == Fencing.SILENCE);
         int keep = kinds.size() <= 4 ? kinds.size() : 3 + chance.below(kinds.size() - 3);
         while (kinds.size() > keep) {
             kinds.remove(chance.below(kinds.size()));
@@ -115,6 +153,7 @@ public final class Simulation {
         long end = 6 * timing.silenceUntilFenced().toNanos() + chance.millis(10_000, 60_000);
         world.chaosEndsAt(end);
         int count = 4 + chance.below(28);
+        List<Fault> ofPower = kinds.stream().filter(Fault::needsPowerFencing).toList();
         List<Planned> all = new ArrayList<>();
         long at = 0;
         int target = 0;
@@ -123,16 +162,18 @@ public final class Simulation {
             boolean another = at > 0 && chance.oneIn(2);
             at = another ? Math.min(end - 1, at + chance.millis(0, 3_000)) : chance.between(3 * Chance.SECOND, end);
             target = another && !chance.oneIn(3) ? target : chance.below(order.nodes());
-            all.add(new Planned(i, chance.of(kinds), at, target, chance.seed()));
+            all.add(new Planned(i, chance.of(!ofPower.isEmpty() && chance.oneIn(4) ? ofPower : kinds), at, target, chance.seed()));
         }
         all.sort(Comparator.comparingLong(Planned::atNanos));
         return all;
     }
 
-    private void begin(Chance setting, ClusterSettings settings) {
-        world.log.write(world.log.settings, "cluster", settings);
-        for (Machine machine : world.machines) {
-            world.in(world.chance.millis(0, 500), machine::powerOn);
+    /** With power fencing the levels are tested first, and all planned times count from the end of that. */
+    private void begin() {
+        if (world.rack != null) {
+            world.decider.begin();
+            power.testLevels();
+            world.chaosEndsAt(world.now() + world.chaosEnds());
         }
         for (String guest : guests) {
             world.in(setting.millis(500, 6_000), () -> Beginning.declare(world, guest, setting));
@@ -140,7 +181,7 @@ public final class Simulation {
         world.decider.begin();
         for (Planned planned : plan) {
             if (!order.leftOut().contains(planned.index())) {
-                world.scheduler.at(planned.atNanos(), () -> strikes.strike(planned));
+                world.in(planned.atNanos(), () -> strikes.strike(planned));
             }
         }
     }
@@ -148,6 +189,7 @@ public final class Simulation {
     private Result run() {
         Violation violation = null;
         try {
+            begin();
             runUntil(world.chaosEnds());
             settle();
             if (coldStarts.hasStruck()) {
@@ -193,6 +235,10 @@ public final class Simulation {
             }
         }
         world.decider.lag(0, false);
+        if (world.rack != null) {
+            world.rack.repair();
+            power.finish();
+        }
         Timing longest = Timing.DEFAULT;
         long bound = (long) (4 * longest.silenceUntilFenced().toNanos() * (1 + 4 * world.rho())) + BACK_OFFS;
         long deadline = world.now() + bound;
@@ -234,6 +280,7 @@ public final class Simulation {
         Pools.repair(machine);
         machine.trap = null;
         machine.lateKill = 0;
+        machine.agentsHangUntil = 0;
         machine.cutPeers.clear();
         machine.link.heal();
         if (on) {

@@ -1,13 +1,15 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.decide.Departure;
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.ShutdownPolicy;
-import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.invariant.NothingFails;
@@ -16,10 +18,11 @@ import dev.holdfast.simulator.invariant.Violation;
 import dev.holdfast.simulator.mutation.Parts;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -39,23 +42,39 @@ public final class SteadyCluster {
      * @param voters 3, 5 or 7
      * @param others nodes that are no voters
      * @param decisionMakerOn where the decision maker is whenever it can be there; null for wherever
+     * @param levels the fence levels of every node, {@code bmc} and {@code pdu}; empty for no power fencing
+     * @param powerOnAfter see {@link FencingSettings#powerOnAfter()}
      * @param seed decides how long each machine takes to boot, and so when within a beat it beats
      */
     public SteadyCluster(
             List<String> voters, List<String> others, Timing timing, Duration coldStartWait, String decisionMakerOn,
+            List<String> levels,
+            Duration powerOnAfter,
             long seed, Onlooker onlooker) {
+        Judges judges = Judges.everything(Parts.REAL, this::rho);
         this.world = new World(
-                Chance.none(), new Chance(seed), Parts.REAL, Judges.everything(Parts.REAL, this::rho), new Coverage(),
+                Chance.none(),
+                new Chance(seed),
+                Parts.REAL,
+                levels.isEmpty() ? judges : judges.withPowerFencing(), new Coverage(),
                 Story.untold());
         world.watchedBy(onlooker);
         world.settingsAre(timing);
         voters.forEach(name -> world.machines.add(new Machine(world, name, false)));
         others.forEach(name -> world.machines.add(new Machine(world, name, false)));
         world.decider.prefer(decisionMakerOn == null ? null : world.machine(decisionMakerOn));
-        world.log.write(world.log.settings, "cluster", new ClusterSettings(
+        ClusterSettings settings = new ClusterSettings(
                 1, "cluster-1", Setup.TOPIC_ID, voters, nonVoters(voters.size(), others), timing, coldStartWait, ClusterSettings.SUSPECT_ROUNDS,
-                Map.of(), "simulator", "simulated"));
+                Map.of(), "simulator", "simulated");
+        world.log.write(world.log.settings, "cluster", levels.isEmpty() ? settings : Setup.with(settings, install(levels, powerOnAfter)));
         world.decider.begin();
+    }
+
+    private FencingSettings install(List<String> levels, Duration powerOnAfter) {
+        world.rack = new Rack();
+        Map<String, List<FenceLevel>> nodes = new TreeMap<>();
+        world.machines.forEach(machine -> nodes.put(machine.name, world.rack.install(machine, levels, 2)));
+        return new FencingSettings(null, powerOnAfter, null, nodes);
     }
 
     private static List<NonVoter> nonVoters(int voters, List<String> names) {
@@ -179,6 +198,24 @@ public final class SteadyCluster {
     /** What the node finds of its pool from now on. */
     public void poolIs(String node, PoolHealth health) {
         world.machine(node).pool = health;
+    }
+
+    // ---- power fencing
+
+    /** Lets time pass until every level is tested. */
+    public void testLevels() {
+        new PowerSetup(world, new Requests(world, List.of(), "test-"), nanos -> {
+            runUntil(nanos);
+            return true;
+        }).testLevels();
+    }
+
+    public void silenceBmc(String node) {
+        world.machine(node).supply.bmc.silentUntil = Long.MAX_VALUE;
+    }
+
+    public void hangAgents(String node) {
+        world.machine(node).agentsHangUntil = Long.MAX_VALUE;
     }
 
     // ---- links and log

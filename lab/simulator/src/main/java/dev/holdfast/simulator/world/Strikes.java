@@ -15,8 +15,9 @@ import java.util.List;
 final class Strikes {
 
     private final World world;
-    private final Requests requests;
+    final Requests requests;
     private final LogStrikes ofLog;
+    private final PowerStrikes ofPower;
     private final ColdStarts coldStarts;
     private boolean calm;
 
@@ -24,6 +25,7 @@ final class Strikes {
         this.world = world;
         this.requests = new Requests(world, guests);
         this.ofLog = new LogStrikes(world, () -> calm);
+        this.ofPower = new PowerStrikes(world, requests, () -> calm);
         this.coldStarts = coldStarts;
     }
 
@@ -136,7 +138,14 @@ final class Strikes {
                 Pools.strike(world, machine, chance, chance.between(Chance.SECOND, 3 * span));
             }
             case PROMOTION_CUT -> machine.promotionCut = true;
-            case UNASKED_REPORT -> reportOff(planned, machine);
+            case UNASKED_REPORT -> {
+                reportOff(planned, machine);
+                if (world.rack != null) {
+                    ofPower.strike(planned.fault(), chance, machine, span);
+                }
+            }
+            case AGENT_HANGS, AGENT_LATE, BMC_SILENT, PDU_CONFUSED, OUTLET_TOUCHED, ORDER_RE_READ, FENCER_DIES, FENCE_COMMAND,
+                    LEVEL_CHANGED, LEVEL_LIES -> ofPower.strike(planned.fault(), chance, machine, span);
             case FALSE_FENCE -> fenceFalsely(planned, machine);
             case COMMAND -> {
                 struck(planned);

@@ -32,6 +32,10 @@ final class World {
     final Log log;
     final Decider decider;
     final Judges invariants;
+
+    /** Null in a run without power fencing. */
+    Rack rack;
+
     private final Story story;
     private Onlooker onlooker = Onlooker.NOBODY;
     private final Map<Run, Machine> running = new LinkedHashMap<>();
@@ -206,7 +210,7 @@ final class World {
     // ---- the log
 
     void wakeAll() {
-        for (Topic topic : List.of(log.heartbeats, log.guestCommands, log.replicaCommands, log.events)) {
+        for (Topic topic : List.of(log.heartbeats, log.guestCommands, log.replicaCommands, log.events, log.fenceCommands)) {
             for (Reader reader : List.copyOf(topic.readers)) {
                 reader.wake();
             }

@@ -1,0 +1,51 @@
+package dev.holdfast.simulator.invariant;
+
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.Input;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.ClusterState;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a false proof can do has an end (F9). The watchdog's time is the bound, as the node may stand still right after reading. */
+public final class FalseFenceIsShort extends Invariant {
+
+    private static final long LATE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** When each incarnation read its fence. */
+    private final Map<String, Long> readAt = new HashMap<>();
+
+    private long now;
+    private long longestWd;
+
+    @Override
+    public String sentence() {
+        return "the guests of an incarnation that has read its own fence are dead within the watchdog's time";
+    }
+
+    @Override
+    public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
+        now = nowNanos;
+        longestWd = Math.max(longestWd, beat.wd().toNanos());
+        readAt.replaceAll((life, at) -> at < 0 ? nowNanos : at);
+    }
+
+    @Override
+    public void readOwnFence(String node, Incarnation incarnation) {
+        // Timed from the next heartbeat on the log, which is this invariant's clock.
+        readAt.putIfAbsent(node + "/" + incarnation, -1L);
+    }
+
+    @Override
+    public void committed(List<Input> inputs, ClusterState state, Collection<Run> running) {
+        for (Run run : running) {
+            long at = readAt.getOrDefault(run.node() + "/" + run.incarnation(), -1L);
+            if (at >= 0 && now - at > longestWd + LATE_NANOS) {
+                fail(run + " still runs " + (now - at) / 1_000_000 + " ms after its node read that it is fenced");
+            }
+        }
+    }
+}
