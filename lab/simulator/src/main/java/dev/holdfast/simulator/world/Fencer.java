@@ -11,11 +11,13 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelSteps;
+import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.state.NodeState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +45,7 @@ final class Fencer {
         this.settings = settings;
         this.reports = new Reports(life, life.world.log.fenceReports);
         this.checks = new LevelChecks(life, reports);
-        life.in(Chance.SECOND, this::checkAgainAndAgain);
+        life.in(2 * Chance.SECOND, this::checkAgainAndAgain);
     }
 
     private void checkAgainAndAgain() {
@@ -52,7 +54,12 @@ final class Fencer {
     }
 
     private void checkAll() {
-        settings.fencing().nodes().forEach((node, levels) -> checks.check(node, levels, null));
+        settings.fencing().nodes().forEach((node, levels) -> {
+            NodeState known = life.world.committed().node(node);
+            if (known.isLive() && NodeFencing.of(known).cut() == null) {
+                checks.check(node, levels, null);
+            }
+        });
     }
 
     void read(Event event) {
@@ -64,6 +71,7 @@ final class Fencer {
             case NodeEvent.NodeSuspected suspected -> checks.suspected(suspected.node(), levelsOf(suspected.node()));
             case NodeEvent.SuspicionCleared cleared -> checks.forget(cleared.node());
             case NodeEvent.NodeJoined joined -> checks.forget(joined.node());
+            case NodeEvent.NodeFenced fenced -> checks.forget(fenced.node());
             case FenceCheckOrdered asked -> checks.check(asked.node(), levelsOf(asked.node()), asked.commandId());
             case FencingWithdrawn withdrawn -> close(withdrawn.node(), withdrawn.order());
             default -> {}

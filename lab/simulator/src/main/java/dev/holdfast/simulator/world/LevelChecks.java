@@ -1,26 +1,27 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelSteps;
+import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.FenceCheck;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** One incarnation reads the levels of the other nodes, and names its own BMC (F8, F10). */
 final class LevelChecks {
 
     private final Life life;
     private final Reports reports;
-
-    /** By node and digest, what was last reported. */
-    private final Map<String, String> said = new HashMap<>();
 
     /** By suspect node, then by digest, the outlets that were read as on since the suspicion. */
     private final Map<String, Map<String, Set<String>>> readOn = new HashMap<>();
@@ -31,8 +32,14 @@ final class LevelChecks {
     }
 
     void suspected(String node, List<FenceLevel> levels) {
-        readOn.put(node, new HashMap<>());
-        check(node, levels, null);
+        Map<String, Set<String>> since = new HashMap<>();
+        readOn.put(node, since);
+        for (FenceLevel level : node.equals(life.machine.name) ? List.<FenceLevel>of() : levels) {
+            read(level, new LinkedHashMap<>(), answers -> {
+                answers.values().removeIf(answer -> answer != Power.ON);
+                since.put(level.digest(), answers.keySet());
+            });
+        }
     }
 
     void forget(String node) {
@@ -48,36 +55,36 @@ final class LevelChecks {
         for (FenceLevel level : levels) {
             if (node.equals(life.machine.name)) {
                 report(node, level, Power.UNKNOWN, level.outlets().isEmpty() ? life.machine.supply.bmc.guid() : null, commandId);
-            } else {
-                Set<String> on = readOn.getOrDefault(node, new HashMap<>()).computeIfAbsent(level.digest(), digest -> new HashSet<>());
-                read(node, level, on, new ArrayList<>(), commandId);
+                continue;
             }
+            read(level, new LinkedHashMap<>(), answers -> {
+                Set<Power> said = new HashSet<>(answers.values());
+                Power power = said.size() == 1 ? said.iterator().next() : Power.UNKNOWN;
+                PowerSwitch device = life.world.rack.reachedBy(level, LevelSteps.outlets(level).getFirst());
+                report(node, level, power, power != Power.UNKNOWN && device instanceof Bmc bmc ? bmc.guid() : null, commandId);
+            });
         }
     }
 
-    private void read(String node, FenceLevel level, Set<String> on, List<Power> answers, String commandId) {
+    private void read(FenceLevel level, Map<String, Power> answers, Consumer<Map<String, Power>> then) {
         List<String> outlets = LevelSteps.outlets(level);
         if (answers.size() == outlets.size()) {
-            Power power = answers.contains(Power.UNKNOWN) ? Power.UNKNOWN : answers.contains(Power.ON) ? Power.ON : Power.OFF;
-            PowerSwitch device = life.world.rack.reachedBy(level, outlets.getFirst());
-            report(node, level, power, power != Power.UNKNOWN && device instanceof Bmc bmc ? bmc.guid() : null, commandId);
+            then.accept(answers);
             return;
         }
         String outlet = outlets.get(answers.size());
         AgentRun.start(life, level, new LevelSteps.Run(LevelSteps.Action.STATUS, outlet, Power.ON), null, answer -> {
-            if (answer == Power.ON) {
-                on.add(outlet);
-            }
-            answers.add(answer);
-            read(node, level, on, answers, commandId);
+            answers.put(outlet, answer);
+            read(level, answers, then);
         });
     }
 
     private void report(String node, FenceLevel level, Power power, String guid, String commandId) {
-        String news = power + " " + guid;
-        if (!news.equals(said.put(node + level.digest(), news)) || commandId != null) {
+        String by = life.machine.name;
+        LevelReading known = NodeFencing.of(life.world.committed().node(node)).level(level).readings().get(by);
+        if (commandId != null || known == null || known.power() != power || !Objects.equals(known.machine(), guid)) {
             Instant at = Instant.EPOCH.plusNanos(life.world.now());
-            reports.file(new FenceCheck(node, level.name(), life.machine.name, level.digest(), power, guid, Duration.ZERO, "", at, commandId));
+            reports.file(new FenceCheck(node, level.name(), by, level.digest(), power, guid, Duration.ZERO, "", at, commandId));
         }
     }
 }

@@ -108,14 +108,18 @@ final class PowerStrikes {
                 new FenceReport(order.node(), order.incarnation(), true, by, "off", number, order.levels().getFirst(), Duration.ZERO));
     }
 
+    /** Assumed: while a wrong level is tested, its node does not lose its power by chance. So wrong ones are tested without faults. */
     private void command(Chance chance, Machine machine) {
         world.struck(Fault.FENCE_COMMAND);
+        List<FenceLevel> right = world.settings().fencing().levelsOf(machine.name).stream()
+                .filter(level -> world.rack.leadsTo(level, machine))
+                .toList();
         requests.ask(
-                switch (chance.below(6)) {
+                switch (chance.below(right.isEmpty() ? 3 : 6)) {
                     case 0 -> new OperatorCommand.CheckFencing(machine.name);
                     case 1 -> new OperatorCommand.RestorePower(machine.name);
                     case 2 -> new OperatorCommand.CutPower(machine.name, !chance.oneIn(3));
-                    default -> new OperatorCommand.TestFencing(machine.name, chance.oneIn(2) ? Rack.BMC : Rack.PDU);
+                    default -> new OperatorCommand.TestFencing(machine.name, chance.of(right).name());
                 });
     }
 
