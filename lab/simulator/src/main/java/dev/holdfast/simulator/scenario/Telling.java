@@ -4,6 +4,12 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.event.FenceEvent;
+import dev.holdfast.core.event.FenceEvent.FenceCheckOrdered;
+import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.event.FenceEvent.FencingWithdrawn;
+import dev.holdfast.core.event.FenceEvent.PowerReadOff;
+import dev.holdfast.core.event.FenceEvent.PowerRestored;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Lapsed;
@@ -20,6 +26,8 @@ import java.util.regex.Pattern;
 public final class Telling {
 
     private static final Pattern MILLIS = Pattern.compile("\\b(\\d{3,}) ms\\b");
+
+    private static final Pattern ORDER = Pattern.compile(", order \\d+");
 
     private Telling() {}
 
@@ -52,10 +60,19 @@ public final class Telling {
             case NodeEvent.SuspicionCleared cleared -> cleared.node() + " beats again";
             case NodeEvent.NodeDraining draining -> draining.node() + " gives its guests away";
             case NodeEvent.NodeFenced fenced -> fenced.node() + " is fenced: " + (evidence.isEmpty()
-                    ? fenced.proof()
+                    ? withoutOrder(fenced.proof())
                     : witnesses(evidence) + " prove " + tenths(least(evidence)) + " of silence");
-            default -> summary(event);
+            case FenceNode order -> order.by() + " is to power off " + order.node() + " by " + String.join(", ", order.levels());
+            case FencingWithdrawn withdrawn -> "the order to power off " + withdrawn.node() + " is withdrawn: " + withdrawn.reason();
+            // What comes of these is told.
+            case PowerReadOff _, FenceEvent.PowerOnWanted _, FenceCheckOrdered _ -> null;
+            case PowerRestored restored when restored.on() -> restored.node() + " is switched on by " + restored.by();
+            default -> withoutOrder(summary(event));
         };
+    }
+
+    private static String withoutOrder(String text) {
+        return ORDER.matcher(text).replaceAll("");
     }
 
     private static String witnesses(List<Evidence> evidence) {

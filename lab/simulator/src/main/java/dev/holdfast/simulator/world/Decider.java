@@ -83,6 +83,13 @@ final class Decider {
         preferred = machine;
     }
 
+    /** It goes back to where it is preferred. */
+    void returnToPreferred() {
+        if (preferred != null && host != preferred) {
+            die(0);
+        }
+    }
+
     /** The node it is on; null while it is on none. */
     String at() {
         return host == null ? null : host.name;

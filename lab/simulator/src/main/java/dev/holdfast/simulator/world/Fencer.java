@@ -105,9 +105,11 @@ final class Fencer {
     }
 
     void finished(PowerOrder order, Message report) {
+        if (judge(order) != CutRule.Verdict.CLOSED) {
+            reports.file(report);
+        }
         underWay.remove(order.order());
         close(order.node(), order.order());
-        reports.file(report);
     }
 
     private void close(String node, long order) {

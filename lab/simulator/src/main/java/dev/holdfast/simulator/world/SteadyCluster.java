@@ -208,6 +208,7 @@ public final class SteadyCluster {
             runUntil(nanos);
             return true;
         }).testLevels();
+        world.decider.returnToPreferred();
     }
 
     public void silenceBmc(String node) {
