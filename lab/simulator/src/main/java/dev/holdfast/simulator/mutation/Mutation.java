@@ -99,7 +99,7 @@ public enum Mutation {
     ORDER_NOT_COMPARED("order-not-compared", "any report that names the incarnation answers the open order",
             PowerMutations::orderNotCompared, UNASKED_REPORT, AGENT_LATE),
     BEAT_LEAVES_ORDER_OPEN("beat-leaves-order-open", "the answer to an order counts though the node has sent a heartbeat since",
-            PowerMutations::beatLeavesOrderOpen, AGENT_LATE, SLOW_LOG),
+            PowerMutations::beatLeavesOrderOpen, ORDER_RE_READ, SLOW_LOG),
     SUCCESS_BEFORE_OFF("success-before-off", "an agent's success counts, and the power is not read back",
             CutMutations::successBeforeOff, AGENT_LATE),
     CACHED_STATUS("cached-status", "what was read for an earlier order counts as proof",

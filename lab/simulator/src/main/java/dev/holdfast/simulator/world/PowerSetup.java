@@ -74,8 +74,12 @@ final class PowerSetup {
 
     /** Lets all that was begun come to its end. Then somebody switches on what the log says is left off. */
     void finish() {
-        await(() -> isQuiet() || !world.log.available());
-        if (world.log.available()) {
+        await(() -> {
+            // Whoever was being stopped meanwhile is started again.
+            world.machines.stream().filter(machine -> machine.stopped).forEach(Machine::start);
+            return isQuiet() || !canDecide();
+        });
+        if (canDecide()) {
             List<String> off = world.machines.stream()
                     .filter(machine -> !machine.supply.isSwitchedOn() && leadOnlyToTheirNodes(machine))
                     .map(machine -> machine.name)
@@ -83,6 +87,15 @@ final class PowerSetup {
             world.invariants.power(new PowerStep.Settled(world.committed(), off));
         }
         world.rack.switches().forEach(each -> each.set(true, null));
+    }
+
+    private boolean canDecide() {
+        List<String> voters = world.settings().voters();
+        long able = voters.stream()
+                .map(world::machine)
+                .filter(machine -> machine.powered && !machine.refused && machine.diskHangs() == 0)
+                .count();
+        return world.log.available() && 2 * able > voters.size();
     }
 
     private boolean leadOnlyToTheirNodes(Machine machine) {

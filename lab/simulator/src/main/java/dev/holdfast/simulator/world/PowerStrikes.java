@@ -66,11 +66,15 @@ final class PowerStrikes {
         }
     }
 
+    /** Sometimes the link is back just while the power is cut. */
     private void silence(Chance chance, Machine machine, long span) {
         if (machine.powered && !calm.getAsBoolean()) {
             world.note(() -> machine + ": cut off from the log");
             machine.link.cut(true, true);
             world.in(chance.between(Chance.SECOND, chance.oneIn(2) ? span / 2 : 2 * span), machine.link::heal);
+            if (chance.oneIn(3)) {
+                world.rack.traps.add((fencer, order) -> world.in(chance.millis(0, 1_500), machine.link::heal));
+            }
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/protocol.md names tests, mutations and clauses of the models: each exists, and no mutation is left out. */
+/** The pages of the protocol name tests, mutations and clauses of the models: each exists, and no mutation is left out. */
 class ProtocolPageTest {
 
     private static final Pattern NAME = Pattern.compile("`([A-Za-z_-]+)`");
@@ -42,7 +42,7 @@ class ProtocolPageTest {
     void everyMutationThatTheTableNamesExists() throws IOException {
         Set<String> ids = Arrays.stream(Mutation.values()).map(Mutation::id).collect(Collectors.toSet());
         Set<String> inTable = new TreeSet<>();
-        for (String line : page().lines().filter(line -> line.startsWith("| R")).toList()) {
+        for (String line : page().lines().filter(line -> line.startsWith("| R") || line.startsWith("| F")).toList()) {
             inTable.addAll(namedIn(line, name -> name.matches("[a-z]+(-[a-z]+)+")));
         }
 
@@ -79,7 +79,8 @@ class ProtocolPageTest {
     }
 
     private String page() throws IOException {
-        return Files.readString(root.resolve("docs/protocol.md"));
+        String fencing = Files.readString(root.resolve("docs/protocol-fencing.md"));
+        return Files.readString(root.resolve("docs/protocol.md")) + fencing.substring(fencing.indexOf("## What guards each rule"));
     }
 
     private Set<Path> testSources() throws IOException {

@@ -29,13 +29,13 @@ class CampaignTest {
         assertThat(outcome.events()).isGreaterThan(1_000 * inEveryBuild);
         assertThat(outcome.coverage().rules()).containsKeys(
                 "R1_INCARNATION", "R6_SILENCE", "R7_IGNORED", "R8_POSSIBLE_RUNNERS", "R10_FREEZE", "R11_PROMOTION",
-                "COLD_START_TIMED", "OWN_FENCE");
+                "COLD_START_TIMED", "OWN_FENCE", "POWER_FENCING", "POWER_OFF");
     }
 
     @Tag("long")
     @Tag("model")
     @ParameterizedTest
-    @CsvSource({"CLOCK_WRONG, 200", "WATCHDOG_LATE, 200", "LOST_UNSEEN, 400", "FROZEN, 100"})
+    @CsvSource({"CLOCK_WRONG, 200", "WATCHDOG_LATE, 200", "LOST_UNSEEN, 400", "FROZEN, 100", "LEVEL_LIES, 100"})
     void whatIsBeyondThatIsFound(Fault fault, long most) {
         List<Fault> faults = List.of(fault, Fault.CUT_OUT, Fault.CUT_OFF);
         for (long seed = 1; seed <= most; seed++) {
@@ -70,7 +70,8 @@ class CampaignTest {
     }
 
     private static Simulation.Result run(long seed, List<Fault> faults) {
-        return Simulation.run(new Simulation.Order(seed, 3, faults, Parts.REAL, Set.of()), Story.untold());
+        return Simulation.run(
+                new Simulation.Order(seed, 3, faults, Parts.REAL, Set.of(), Simulation.Fencing.neededBy(faults)), Story.untold());
     }
 
     private static final class Told implements Campaign.Listener {

@@ -41,6 +41,7 @@ class ScenariosTest {
                 "owner-pulled.txt", "bystander-pulled.txt", "worst-pulled.txt", "frozen-and-thawed.txt",
                 "cut-and-healed.txt", "two-of-three-lost.txt", "cold-start.txt", "guest-crashes.txt", "switchover.txt",
                 "node-stopped.txt", "replication-behind.txt", "loss-accepted.txt", "log-stalled.txt",
-                "guard-killed.txt");
+                "guard-killed.txt", "power-cut-by-bmc.txt", "power-cut-fails-silence-fences.txt",
+                "power-restored.txt");
     }
 }
