@@ -162,6 +162,9 @@ final class Life extends Services {
                 pulse, settings.timing(), world.parts.lease(), new Clocks(), this::seenThen, running::now,
                 () -> machine.pool, () -> null);
         feeder = new Feeder(beating, new FedGuard());
+        if (world.namesRoles) {
+            beating.nameRoles(() -> world.rolesOf(machine));
+        }
         news.goBack(world.log.events.end() - newsFrom);
         beat();
         in(world.chance.millis(0, 250), this::feed);

@@ -88,7 +88,7 @@ public final class Simulation {
         for (int i = 0; i < count; i++) {
             guests.add("guest-" + (i + 1));
         }
-        Timing timing = Setup.timing(setting);
+        Timing timing = order.fencing() != Fencing.SILENCE && setting.oneIn(4) ? Timing.QUICK : Setup.timing(setting);
         world.settingsAre(timing);
         // Voters are an odd number: a fourth node is no voter, or one that nobody configured, whose beats count for nothing.
         int voting = order.nodes() - (order.nodes() + 1) % 2;
@@ -110,6 +110,7 @@ public final class Simulation {
         this.power = new PowerSetup(world, strikes.requests, this::runUntil);
         ClusterSettings settings = Setup.settings(1, voters, others, timing);
         if (order.fencing() != Fencing.SILENCE) {
+            world.namesRoles = setting.oneIn(2);
             settings = Setup.with(settings, PowerSetup.install(world, settings.nodes(), new Chance(chance.seed())));
         }
         world.log.write(world.log.settings, "cluster", settings);

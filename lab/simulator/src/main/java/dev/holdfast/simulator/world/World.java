@@ -3,9 +3,10 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.Run;
@@ -35,6 +36,9 @@ final class World {
 
     /** Null in a run without power fencing. */
     Rack rack;
+
+    /** Whether heartbeats name the leading roles. No node hands one over when it is told to. */
+    boolean namesRoles;
 
     private final Story story;
     private Onlooker onlooker = Onlooker.NOBODY;
@@ -86,6 +90,12 @@ final class World {
             connected += machine.isConnected() ? 1 : 0;
         }
         return connected;
+    }
+
+    /** There are no brokers here: the first machine that is connected counts as the controller, and leads the log. */
+    NodeRoles rolesOf(Machine machine) {
+        boolean leads = machines.stream().filter(Machine::isConnected).findFirst().orElse(null) == machine;
+        return new NodeRoles(leads, leads, machine.name.equals(decider.at()), machine.isConnected());
     }
 
     /** One way over the network. */
