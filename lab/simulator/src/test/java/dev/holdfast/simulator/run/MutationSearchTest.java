@@ -18,7 +18,7 @@ class MutationSearchTest {
     @ParameterizedTest
     @EnumSource
     void everyKnownMistakeIsSeen(Mutation mutation) {
-        MutationSearch.Outcome outcome = MutationSearch.run(mutation, 1, MutationSearch.MOST_SEEDS, 3);
+        MutationSearch.Outcome outcome = MutationSearch.run(mutation, RecordedSeeds.of(mutation), MutationSearch.MOST_SEEDS, 3);
 
         assertThat(outcome.caught()).as(mutation.id() + ": " + mutation.sentence()).isTrue();
         assertThat(outcome.invariant()).isNotNull();

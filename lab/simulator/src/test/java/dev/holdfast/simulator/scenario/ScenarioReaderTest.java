@@ -36,6 +36,16 @@ class ScenarioReaderTest {
             """;
 
     @Test
+    void itNamesTheFenceLevelsOfItsNodes() {
+        Scenario scenario = read(STORY.replace("# not said", "power fencing   pdu, bmc, on again after 30 s"));
+
+        assertThat(scenario.setting().fencing()).isEqualTo(new PowerFencing(List.of("pdu", "bmc"), Duration.ofSeconds(30)));
+        assertThat(read(STORY).setting().fencing()).isNull();
+        assertThatThrownBy(() -> read(STORY.replace("# not said", "power fencing   ipmi")))
+                .hasMessageContaining("power fencing is 'ipmi'; it must name bmc, pdu or both");
+    }
+
+    @Test
     void itSaysWhatIsThereWhatIsDoneAndWhatHappens() {
         Scenario scenario = read(STORY);
 

@@ -1,0 +1,47 @@
+package dev.holdfast.simulator.run;
+
+import dev.holdfast.simulator.mutation.Mutation;
+
+/**
+ * The first seed that showed each mistake, as {@code holdfast simulate --mutate all} prints it. A search begins there. If a change gives
+ * that seed another story, the search goes on and only takes longer.
+ */
+final class RecordedSeeds {
+
+    private RecordedSeeds() {}
+
+    static long of(Mutation mutation) {
+        return switch (mutation) {
+            case FEED_TO_LEASE_END -> 7;
+            case FIRST_LEASE_UNCHAINED -> 9;
+            case RENEW_WITHOUT_LOOK -> 60;
+            case LATCH_FORGOTTEN -> 4;
+            case INCARNATION_NOT_COMPARED -> 17;
+            case START_BEFORE_ARMING -> 7;
+            case REOPEN_NO_PET -> 10;
+            case START_TIMEOUT -> 8;
+            case STOPPED_IN_FLIGHT -> 72;
+            case GAP_UNNOTICED -> 6;
+            case OFFSETS_ALONE -> 258;
+            case NO_DRIFT -> 2;
+            case READERS_SETTINGS -> 17;
+            case LONGER_FORGOTTEN -> 6;
+            case LONGER_LEASE_KEPT -> 43;
+            case PROMOTE_WITHOUT_FLOOR -> 51;
+            case RECEIVE_LOWER_EPOCH -> 14;
+            case FULL_POOL_A_TARGET -> 17;
+            case BEATS_ON_HUNG_DISK -> 13;
+            case COLD_START_UNNOTICED -> 2;
+            case SILENCE_WAITS_FOR_AGENT -> 8;
+            case CUT_ON_STALL -> 16;
+            case CUT_WHILE_FROZEN -> 2;
+            case BEAT_LEAVES_ORDER_OPEN -> 41;
+            case CACHED_STATUS -> 5;
+            case ONE_OUTLET -> 6;
+            case READ_AS_YOU_GO -> 20;
+            case ALREADY_OFF_COUNTS -> 5;
+            case ON_BESIDE_OFF -> 4;
+            default -> 1;
+        };
+    }
+}
