@@ -62,15 +62,17 @@ final class PowerStrikes {
             default -> throw new IllegalArgumentException(fault.id() + " is no fault of power fencing");
         }
         if (!chance.oneIn(3)) {
-            world.in(chance.millis(0, fault == Fault.LEVEL_CHANGED ? 6_000 : 1_000), () -> silence(chance, machine, span));
+            long after = chance.millis(0, fault == Fault.LEVEL_CHANGED ? 6_000 : 1_000);
+            // F9 matters only to a node that still reads.
+            world.in(after, () -> silence(chance, machine, span, fault == Fault.LEVEL_LIES));
         }
     }
 
     /** Sometimes the link is back just while the power is cut. */
-    private void silence(Chance chance, Machine machine, long span) {
+    private void silence(Chance chance, Machine machine, long span, boolean stillReads) {
         if (machine.powered && !calm.getAsBoolean()) {
             world.note(() -> machine + ": cut off from the log");
-            machine.link.cut(true, true);
+            machine.link.cut(true, !stillReads);
             world.in(chance.between(Chance.SECOND, chance.oneIn(2) ? span / 2 : 2 * span), machine.link::heal);
             if (chance.oneIn(3)) {
                 world.rack.traps.add((fencer, order) -> world.in(chance.millis(0, 1_500), machine.link::heal));
