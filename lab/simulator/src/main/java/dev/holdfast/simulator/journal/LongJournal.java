@@ -61,7 +61,7 @@ public final class LongJournal {
 
     private void simulate() {
         SteadyCluster cluster = new SteadyCluster(
-                NODES, List.of(), TIMING, ClusterSettings.COLD_START_WAIT, null, List.of(), Duration.ZERO, 1, new Onlooker() {
+                NODES, List.of(), TIMING, ClusterSettings.COLD_START_WAIT, null, 1, new Onlooker() {
                     @Override
                     public void committed(long at, List<Input> inputs) {
                         journal.committed(at, inputs);

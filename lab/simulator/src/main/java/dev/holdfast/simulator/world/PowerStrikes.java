@@ -58,6 +58,8 @@ final class PowerStrikes {
             case LEVEL_LIES -> {
                 world.struck(fault);
                 world.rack.moveCables(machine);
+                // The BMC would tell the truth first.
+                machine.supply.bmc.silentUntil = until;
             }
             default -> throw new IllegalArgumentException(fault.id() + " is no fault of power fencing");
         }

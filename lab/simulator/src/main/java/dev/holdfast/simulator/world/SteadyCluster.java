@@ -38,6 +38,18 @@ public final class SteadyCluster {
     private final World world;
     private int asked;
 
+    /** One without power fencing. */
+    public SteadyCluster(
+            List<String> voters,
+            List<String> others,
+            Timing timing,
+            Duration coldStartWait,
+            String decisionMakerOn,
+            long seed,
+            Onlooker onlooker) {
+        this(voters, others, timing, coldStartWait, decisionMakerOn, List.of(), Duration.ZERO, seed, onlooker);
+    }
+
     /**
      * @param voters 3, 5 or 7
      * @param others nodes that are no voters

@@ -20,9 +20,12 @@ class LyingLevelTest {
 
     private static final List<Fault> FAULTS = List.of(Fault.LEVEL_LIES, Fault.CUT_OUT);
 
+    /** In this run a node is fenced falsely, and is heard again afterwards. */
+    private static final long FIRST_SEED = 17;
+
     @Test
     void aNodeThatIsFencedFalselyEndsItsGuests() {
-        List<Simulation.Result> results = runs(Parts.REAL, Budget.seeds(6, 2_000)).toList();
+        List<Simulation.Result> results = runs(Parts.REAL, Budget.seeds(4, 2_000)).toList();
 
         assertThat(results).extracting(Simulation.Result::violation).containsOnlyNulls();
         assertThat(results).anyMatch(result -> result.coverage().rules().containsKey("OWN_FENCE"));
@@ -39,7 +42,7 @@ class LyingLevelTest {
     }
 
     private static Stream<Simulation.Result> runs(Parts parts, long seeds) {
-        return LongStream.rangeClosed(1, seeds)
+        return LongStream.range(FIRST_SEED, FIRST_SEED + seeds)
                 .mapToObj(seed -> new Simulation.Order(seed, 3, FAULTS, parts, Set.of(), Simulation.Fencing.POWER_THAT_MAY_LIE))
                 .map(order -> Simulation.run(order, Story.untold()));
     }

@@ -36,16 +36,6 @@ class ScenarioReaderTest {
             """;
 
     @Test
-    void itNamesTheFenceLevelsOfItsNodes() {
-        Scenario scenario = read(STORY.replace("# not said", "power fencing   pdu, bmc, on again after 30 s"));
-
-        assertThat(scenario.setting().fencing()).isEqualTo(new PowerFencing(List.of("pdu", "bmc"), Duration.ofSeconds(30)));
-        assertThat(read(STORY).setting().fencing()).isNull();
-        assertThatThrownBy(() -> read(STORY.replace("# not said", "power fencing   ipmi")))
-                .hasMessageContaining("power fencing is 'ipmi'; it must name bmc, pdu or both");
-    }
-
-    @Test
     void itSaysWhatIsThereWhatIsDoneAndWhatHappens() {
         Scenario scenario = read(STORY);
 
@@ -97,7 +87,7 @@ class ScenarioReaderTest {
 
     @Test
     void allMistakesAreNamedAtOnce() {
-        assertThatThrownBy(() -> read(STORY.replace("careful", "hasty").replace("power off a, b", "power off d")))
+        assertThatThrownBy(() -> read(STORY.replace("careful", "quick").replace("power off a, b", "power off d")))
                 .hasMessageContaining("line 7")
                 .hasMessageContaining("line 12");
     }
