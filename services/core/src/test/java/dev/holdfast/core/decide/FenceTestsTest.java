@@ -199,6 +199,15 @@ class FenceTestsTest {
     }
 
     @Test
+    void noLevelIsTestedWhileAWatchdogIs() {
+        cluster.machine("b").guardKind = "i6300ESB timer";
+        cluster.beatsFor(Cluster.TIMING.beat());
+        assertThat(devices.ask(new OperatorCommand.TestWatchdog("b")).accepted()).isTrue();
+
+        assertThat(devices.ask(new OperatorCommand.TestFencing("b", null)).answer()).startsWith("the watchdog of b is being tested");
+    }
+
+    @Test
     void aTestIsRefusedIfAGuestCannotLeaveOrTheLevelIsUnknown() {
         cluster.declare(Guests.allowedOn("a"));
         devices.set("c");
