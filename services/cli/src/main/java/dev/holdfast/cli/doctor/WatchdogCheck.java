@@ -26,7 +26,7 @@ final class WatchdogCheck {
         if (state.trial() != null) {
             return Check.note(NAME, node.name(), state.trial().device() + " is being tested", "wait for the end of the test");
         }
-        String device = node.guardKind();
+        String device = WatchdogDevice.nameIn(node.guardKind());
         String test = "run 'watchdog test " + node.name() + "'";
         String softdog = device.equals(SOFTDOG) ? "; softdog cannot reset a kernel that hangs" : "";
         WatchdogVerdict verdict = state.verdict();

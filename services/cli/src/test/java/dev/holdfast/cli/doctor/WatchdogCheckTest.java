@@ -29,7 +29,7 @@ class WatchdogCheckTest {
         "iTCO_wdt, , false, WARN, is not tested",
         "iTCO_wdt, SP5100 TCO timer, true, WARN, is not tested",
         "iTCO_wdt, iTCO_wdt, true, OK, is tested: seen",
-        "iTCO_wdt, iTCO_wdt, false, FAIL, is refused: seen",
+        "'iTCO_wdt, not fed', iTCO_wdt, false, FAIL, is refused: seen",
         "Software Watchdog, Software Watchdog, true, WARN, softdog cannot reset a kernel that hangs"
     })
     void onlyTheTestOfThisDeviceCounts(String device, String tested, boolean passed, Verdict verdict, String says) {

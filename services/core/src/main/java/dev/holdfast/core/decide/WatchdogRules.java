@@ -48,12 +48,13 @@ final class WatchdogRules {
         if (refusal != null) {
             return Answer.no(refusal);
         }
+        String device = WatchdogDevice.nameIn(node.guardKind());
         turn.decide(Rule.WATCHDOG, new WatchdogTestBegun(node.name(), new WatchdogTrial(
-                command.id(), node.guardKind(), node.incarnation(), !node.maintenance(), false, turn.state().clock().now(), null)));
+                command.id(), device, node.incarnation(), !node.maintenance(), false, turn.state().clock().now(), null)));
         if (!node.maintenance()) {
             turn.decide(Rule.WATCHDOG, new NodeEvent.MaintenanceBegun(node.name()));
         }
-        return Answer.yes(node.name() + " gives its guests away, then stops feeding " + node.guardKind() + ", which must reset it");
+        return Answer.yes(node.name() + " gives its guests away, then stops feeding " + device + ", which must reset it");
     }
 
     static void run(Turn turn) {

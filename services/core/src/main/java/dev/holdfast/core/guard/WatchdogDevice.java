@@ -46,6 +46,11 @@ public record WatchdogDevice(String name, List<Duration> timeouts) {
         return name + NOT_FED;
     }
 
+    /** The device that a guardKind names, fed or not. */
+    public static String nameIn(String guardKind) {
+        return guardKind.endsWith(NOT_FED) ? guardKind.substring(0, guardKind.length() - NOT_FED.length()) : guardKind;
+    }
+
     /** The timing of a node with this device in a cluster with that timing. */
     public Timing timingFor(Timing cluster) {
         Duration timeout = timeouts.stream()
