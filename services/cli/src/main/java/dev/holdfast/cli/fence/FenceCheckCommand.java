@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Have every node read the fence levels now. Nothing is switched.",
+            "Have every node read the fence levels now, without switching anything.",
             "Exits with 1 if a node cannot read a level, or a level was seen to be wrong. A level that only lacks its test is no failure.",
             "Warns if a node came back from a silence of over half of patience.",
         },

@@ -77,7 +77,8 @@ final class FollowedPower {
                 stage = advanced.stage();
                 step(event, after);
             }
-            case FenceEvent.FenceTestEnded ended when ended.commandId().equals(answer.id()) -> end(ended.passed(), ended.summary());
+            case FenceEvent.FenceTestEnded ended when ended.commandId().equals(answer.id()) -> 
+                end(ended.passed(), ended.passed() ? ended.result() : ended.summary());
             case FenceEvent.FencingWithdrawn _, NodeEvent.NodeJoined _ -> step(event, after);
             case FenceEvent.PowerRestored restored when !restored.on() -> step(event, after);
             default -> {}

@@ -92,6 +92,18 @@ class SupportCommandTest {
     }
 
     @Test
+    void theSecretsOfFenceDevicesStayOutAndAreMaskedInLogs() throws IOException {
+        write("a/security/fencing/bmc", "LEAK-bmc\n");
+        write("a/logs/node.log", "ipmitool -P LEAK-bmc failed\n");
+
+        support();
+
+        assertThat(Zips.read(zip))
+                .doesNotContainKey("a/security/fencing/bmc")
+                .containsEntry("a/logs/node.log", "ipmitool -P (masked) failed\n");
+    }
+
+    @Test
     void theReceiversOfAlertsStayOutAndTheirSecretsAreMaskedInLogs() throws IOException {
         write(
                 "a/alerts.yaml",
