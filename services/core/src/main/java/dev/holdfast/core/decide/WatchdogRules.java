@@ -71,6 +71,9 @@ final class WatchdogRules {
 
     private static String refusalOf(ClusterState state, NodeState node) {
         for (NodeState other : state.nodes().values()) {
+            if (FenceCommands.busy(other) != null) {
+                return FenceCommands.busy(other) + "; wait until that is over";
+            }
             if (trialOf(other) != null) {
                 return "the watchdog of " + other.name() + " is being tested; wait until that is over";
             }
