@@ -92,15 +92,18 @@ final class FenceTests {
                 .filter(guest -> guest.mayRunOn(name) || guest.isWanted() && guest.move() != null)
                 .map(GuestState::name)
                 .toList();
+        String behind = VoterSync.whyNeeded(state, name);
         if (obstacle != null) {
             end(false, obstacle + ". Nothing was switched");
         } else if (staying.isEmpty()
+                && behind == null
                 && Departure.holding(state, name).isEmpty()
                 && PowerCuts.order(turn, node, CutPurpose.TEST, List.of(level), "test of " + level.name())) {
             advance(FenceTestStage.CUTTING, "no guest runs on " + name + "; " + level.device() + " is switched off");
         } else if (isOverdue()) {
             end(false, name + " was not ready to lose its power " + withinLimit()
-                    + (staying.isEmpty() ? "" : ": " + String.join(", ", staying) + " did not move") + ". Nothing was switched");
+                    + (staying.isEmpty() ? "" : ": " + String.join(", ", staying) + " did not move")
+                    + (behind == null ? "" : ": " + behind) + ". Nothing was switched");
         }
     }
 

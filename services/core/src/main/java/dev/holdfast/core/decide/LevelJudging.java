@@ -66,7 +66,7 @@ final class LevelJudging {
         }
         FenceLevel level = state.settings().fencing().level(check.node(), check.level()).orElseThrow();
         if (before.proof() == LevelProof.TEST) {
-            String earlier = machine(before.readings().get(check.by()));
+            String earlier = earlierMachine(before, check);
             if (earlier != null && !BmcId.same(earlier, check.machine())) {
                 judge(turn, check.node(), level, LevelProof.NONE, anotherMachine(turn.state(), check.node(), level, check.machine()), true);
             }
@@ -80,6 +80,12 @@ final class LevelJudging {
 
     static void judge(Turn turn, String node, FenceLevel level, LevelProof proof, String reason, boolean needsTest) {
         turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceLevelJudged(node, level.name(), level.digest(), proof, reason, needsTest));
+    }
+
+    /** An address that goes to another BMC answers nothing for a while, and such a reading names no machine. */
+    private static String earlierMachine(LevelState level, FenceCheck check) {
+        String last = machine(level.readings().get(check.by()));
+        return last != null || check.by().equals(check.node()) ? last : machine(level.lastOn());
     }
 
     private static boolean hasJoined(Turn turn) {

@@ -163,7 +163,8 @@ final class FenceFold {
     /** The level was read as on when it was switched on, and the node beats again. */
     private static NodeFencing passed(NodeFencing fencing, Duration now) {
         FenceTest test = fencing.test();
-        LevelReading on = new LevelReading(Power.ON, null, Duration.ZERO, "", test.at(), now);
+        LevelReading before = fencing.levels().get(test.level()).lastOn();
+        LevelReading on = new LevelReading(Power.ON, before == null ? null : before.machine(), Duration.ZERO, "", test.at(), now);
         return fencing.withLevel(test.level(), level -> level.withTests(test.at(), test.at()).withLastOn(on, true));
     }
 

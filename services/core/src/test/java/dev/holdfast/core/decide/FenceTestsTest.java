@@ -11,6 +11,7 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.fence.LevelState;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.roles.NodeRoles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,6 +89,21 @@ class FenceTestsTest {
 
         assertThat(cluster.startedOn()).isNotEqualTo("a");
         assertThat(cluster.last(FenceNode.class).levels()).containsExactly("pdu");
+    }
+
+    @Test
+    void nothingIsCutWhileAnotherVoterCatchesUp() {
+        RoleHolders.are(cluster, "b", "b");
+        cluster.machine("c").roles = NodeRoles.NONE;
+        cluster.beatsFor(Cluster.TIMING.beat());
+        begin();
+        cluster.orders.carryOutAll();
+        cluster.beatsFor(Duration.ofSeconds(2));
+        assertThat(cluster.events(FenceNode.class)).isEmpty();
+
+        RoleHolders.are(cluster, "b", "b");
+
+        assertThat(cluster.events(FenceNode.class)).hasSize(1);
     }
 
     @Test

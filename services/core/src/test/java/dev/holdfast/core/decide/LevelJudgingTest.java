@@ -64,6 +64,25 @@ class LevelJudgingTest {
     }
 
     @Test
+    void aTestedAddressThatAnswersNothingAndThenAsAnotherMachineIsVoid() {
+        devices.ask(new OperatorCommand.TestFencing("b", "bmc"));
+        cluster.beatsFor(Cluster.TIMING.beat());
+        cluster.crash("b");
+        devices.prove();
+        devices.await(PowerOnNode.class);
+        devices.switchOn(true);
+        cluster.beatsFor(Cluster.TIMING.beat());
+        cluster.reboot("b");
+        devices.read("b", "bmc", "a", Power.ON, Devices.guid("b"));
+        devices.read("b", "bmc", "a", Power.UNKNOWN, null);
+        assertThat(devices.level("b", "bmc").isUsable()).isTrue();
+
+        devices.read("b", "bmc", "a", Power.ON, Devices.guid("c"));
+
+        assertThat(devices.level("b", "bmc").whyNotUsed()).startsWith("bmc of b answers as another machine");
+    }
+
+    @Test
     void aGuidThatTwoMachinesHaveProvesNothing() {
         devices.withOwnBmc("a");
 
