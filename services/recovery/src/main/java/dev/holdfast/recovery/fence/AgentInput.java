@@ -14,9 +14,12 @@ import java.util.regex.Pattern;
 /** The {@code key=value} lines that an agent reads. */
 public final class AgentInput {
 
-    /** Without these an agent sleeps for seconds, or gives up after 20 quick looks. */
+    /**
+     * Without these an agent sleeps for seconds. Its power_timeout counts looks at the device, not seconds: without
+     * sleep they pass quickly, and it is the level's time limit that is to end a run.
+     */
     private static final Map<String, String> ADDED =
-            Map.of("power_wait", "0", "stonith_status_sleep", "0", "power_timeout", "60");
+            Map.of("power_wait", "0", "stonith_status_sleep", "0", "power_timeout", "3000");
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
     private static final Set<String> UNTRUE =

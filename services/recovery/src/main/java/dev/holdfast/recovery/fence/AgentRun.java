@@ -30,6 +30,7 @@ public record AgentRun(
     private static final Duration OWN_END = Duration.ofMillis(250);
 
     private static final Duration TO_DIE = Duration.ofSeconds(1);
+    private static final int KILLED = 128 + 9;
 
     /**
      * Leads the group. Its standard input brings the agent's input up to an empty line, and then stays open: its end
@@ -79,6 +80,7 @@ public record AgentRun(
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+        long deadline = System.nanoTime() + limit.toNanos();
         Process process = builder().start();
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         Thread reader;
@@ -86,7 +88,7 @@ public record AgentRun(
         try {
             reader = Thread.ofPlatform().daemon().name("fence-output").start(() -> read(process, output));
             write(process.getOutputStream());
-            inTime = process.waitFor(limit);
+            inTime = process.waitFor(limit) && (process.exitValue() != KILLED || System.nanoTime() - deadline < 0);
         } finally {
             killGroup(process);
         }
