@@ -3,6 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.lab.power.Bmcs;
@@ -50,7 +51,7 @@ class FenceAgentIT {
         if (cluster != null) {
             try (TestCluster _ = cluster;
                     Bmcs _ = bmcs) {
-                if (cluster.holdfast("fence", "disable").code() != ExitCode.OK) {
+                if (cluster.holdfast("fence", "unset").code() != ExitCode.OK) {
                     cluster.keepFromOthers();
                 }
             }
@@ -112,11 +113,14 @@ class FenceAgentIT {
     @Test
     @Order(4)
     void aPulledPlugTakesTheBmcAlongAndTheSilenceFences() {
+        cluster.moveTo(victim);
+        int orders = cluster.events(FenceNode.class).size();
         bmcs.of(victim).unplug();
         cluster.kill(victim);
 
         cluster.awaitLiveness(victim, Liveness.FENCED);
 
+        assertThat(cluster.events(FenceNode.class)).hasSizeGreaterThan(orders);
         assertThat(lastFence().proof()).startsWith("silent since offset");
         cluster.proveSafety();
     }

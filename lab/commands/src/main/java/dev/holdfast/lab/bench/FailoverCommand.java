@@ -3,6 +3,7 @@ package dev.holdfast.lab.bench;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.lab.demo.DemoCluster;
 import dev.holdfast.lab.demo.DemoGuest;
 import dev.holdfast.lab.demo.DemoSettings;
@@ -10,6 +11,7 @@ import dev.holdfast.lab.demo.GivenData;
 import dev.holdfast.lab.demo.How;
 import dev.holdfast.lab.demo.Narrator;
 import dev.holdfast.lab.demo.Pull;
+import dev.holdfast.lab.demo.QuickProfile;
 import dev.holdfast.lab.demo.RehearsalRoom;
 import dev.holdfast.lab.demo.Verdict;
 import dev.holdfast.lab.power.Bmcs;
@@ -55,7 +57,7 @@ final class FailoverCommand extends Verb {
     private List<String> pulls;
 
     @Option(names = "--profile", paramLabel = "PROFILE", split = ",", defaultValue = "fast,default",
-            description = "Timing profiles: fast, default, careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profiles: quick, fast, default, careful. Default: ${DEFAULT-VALUE}")
     private List<String> profiles;
 
     @Option(names = "--how", paramLabel = "HOW", split = ",", defaultValue = "kill",
@@ -70,6 +72,10 @@ final class FailoverCommand extends Verb {
     @Option(names = "--bmc-delay", paramLabel = "DURATION", defaultValue = "0s", converter = DurationOption.class,
             description = "How long a BMC takes to switch the power off. Use a results file for each value. Default: ${DEFAULT-VALUE}")
     private Duration bmcDelay;
+
+    @Option(names = "--rehearsals", paramLabel = "N", defaultValue = "5",
+            description = "Losses to rehearse before profile quick is set. With fewer than 5 its lease is 6 s. Default: ${DEFAULT-VALUE}")
+    private int rehearsals;
 
     @Option(names = "--guest", paramLabel = "KIND", defaultValue = "builtin",
             description = "The guest, as in 'demo': builtin, postgres, vm or vm-postgres. Default: ${DEFAULT-VALUE}")
@@ -126,6 +132,9 @@ final class FailoverCommand extends Verb {
                 .map(folder -> RehearsalRoom.in(folder.resolve(profile), settings, narrator))
                 .orElseGet(() -> RehearsalRoom.temporary(settings, narrator))
                 .use(cluster -> {
+                    if (settings.timing().isQuick()) {
+                        QuickProfile.set(cluster, rehearsals);
+                    }
                     if (idleMissing) {
                         idle(cluster, profile, file, narrator);
                     }
@@ -163,8 +172,9 @@ final class FailoverCommand extends Verb {
 
     private void check() {
         require(runs >= 1 && runs <= 1_000, "--runs " + runs + ": must be 1 to 1000");
-        profiles.forEach(profile -> require(ClusterConfig.PROFILES.contains(profile),
-                "--profile '" + profile + "': must be fast, default or careful"));
+        profiles.forEach(profile -> require(ClusterConfig.PROFILES.contains(profile) || profile.equals(Timing.QUICK.profile()),
+                "--profile '" + profile + "': must be quick, fast, default or careful"));
+        require(rehearsals >= 0 && rehearsals <= 10, "--rehearsals " + rehearsals + ": must be 0 to 10");
         pulls.forEach(pull -> require(List.of("owner", "worst", "a", "b", "c").contains(pull),
                 "--pull '" + pull + "': must be owner, worst, or one of the nodes a, b and c"));
         fencings.forEach(fencing -> require(List.of(Scenario.POWER, Scenario.SILENCE).contains(fencing),

@@ -38,8 +38,8 @@ final class Failovers {
     List<Verdict> run(List<Plan.Step> steps, Duration bmcDelay) {
         if (steps.stream().anyMatch(step -> step.scenario().cutsPower())) {
             power = Optional.of(PowerCuts.setUp(cluster, bmcDelay));
-            rehearsal.beginAnew();
         }
+        rehearsal.beginAnew();
         try {
             List<Verdict> verdicts = new ArrayList<>();
             for (Plan.Step step : steps) {
@@ -59,6 +59,7 @@ final class Failovers {
         rehearsal.beforeKill(victim -> power.ifPresent(cuts -> cuts.beforeFailure(victim, !scenario.cutsPower())));
         try (AckGap acks = AckGap.start(cluster.access(), cluster.local().bootstrap())) {
             How how = How.valueOf(scenario.how().toUpperCase(Locale.ROOT));
+            Duration lease = cluster.timing().lease();
             RunResult pulled = rehearsal.run(number, settings.with(Pull.parse(scenario.pull()), how));
             int needlessCuts = power.map(PowerCuts::newNeedlessCuts).orElse(0);
             RunResult result = needlessCuts == 0 ? pulled : pulled.failing("a running node lost its power");
@@ -68,6 +69,7 @@ final class Failovers {
                     .and(Measured.GUEST, scenario.guest())
                     .and(Measured.KAFKA_GAP_MS, victim.flatMap(_ -> acks.longestAfter(rehearsal.pulledAtNanos())).orElse(null))
                     .and(Measured.FENCING, scenario.fencing())
+                    .and("leaseMs", lease.toMillis())
                     .and(Measured.NEEDLESS_CUTS, needlessCuts);
             measured.accept(power.flatMap(cuts -> victim.map(node -> cuts.addTo(fields, node, rehearsal.pulledAt())))
                     .orElse(fields));

@@ -4,8 +4,11 @@ import dev.holdfast.cli.bringup.BringUp;
 import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -75,7 +78,8 @@ public final class DemoCluster implements AutoCloseable {
      * @throws Failure if the folder holds anything already
      */
     static LocalCluster create(Path folder, DemoSettings settings, Optional<ZfsPools> pools) {
-        Blueprint plain = Blueprint.of(NODES, settings.profile()).secured(settings.secure());
+        String profile = settings.timing().isQuick() ? Timing.FAST.profile() : settings.profile();
+        Blueprint plain = Blueprint.of(NODES, profile).secured(settings.secure());
         return LocalCluster.create(folder, pools.map(made -> plain.on(made.dataset())).orElse(plain));
     }
 
@@ -95,8 +99,9 @@ public final class DemoCluster implements AutoCloseable {
         witness = guest.witness(evidence());
         Moment added = Moment.now();
         try {
+            GuestSpec spec = guest.spec(address, evidence(), settings.interval());
             Operator.Answer answer = operator("the demo's guest")
-                    .declare(guest.spec(address, evidence(), settings.interval()));
+                    .declare(settings.timing().isQuick() ? spec.rehearsed(DrillPolicy.PULL) : spec);
             if (!answer.accepted()) {
                 throw Failure.failed("the cluster refused the guest: " + answer.text());
             }
@@ -214,6 +219,11 @@ public final class DemoCluster implements AutoCloseable {
 
     Optional<ClusterState> present() {
         return states.read().map(PresentState::state);
+    }
+
+    /** The timing in force. */
+    public Timing timing() {
+        return present().orElseThrow(() -> Failure.failed("the state of the cluster cannot be read")).settings().timing();
     }
 
     List<String> others(String node) {

@@ -1,19 +1,13 @@
 package dev.holdfast.lab.power;
 
-import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cluster.security.FenceSecrets;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -110,23 +104,12 @@ public final class Bmcs implements AutoCloseable {
      * @param afterTest called when a node has passed, before the next is tested
      */
     public void putToUse(Consumer<String> afterTest) {
-        holdfast("set", file("never", node -> node).toString());
+        LocalCommand.run(cluster, "fence", "set", file("never", node -> node).toString());
         for (String node : byNode.keySet()) {
-            holdfast("test", node);
+            LocalCommand.run(cluster, "fence", "test", node);
             afterTest.accept(node);
         }
-        holdfast("check");
-    }
-
-    private void holdfast(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("fence"));
-        all.addAll(List.of(arguments));
-        all.addAll(List.of("--data", cluster.folder().root().toString()));
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said, true);
-        if (Holdfast.commandLine().setOut(out).setErr(out).execute(all.toArray(String[]::new)) != ExitCode.OK) {
-            throw Failure.failed("'fence " + String.join(" ", arguments) + "' failed: " + said.toString().strip());
-        }
+        LocalCommand.run(cluster, "fence", "check");
     }
 
     @Override
