@@ -87,7 +87,7 @@ class ScenarioReaderTest {
 
     @Test
     void allMistakesAreNamedAtOnce() {
-        assertThatThrownBy(() -> read(STORY.replace("careful", "quick").replace("power off a, b", "power off d")))
+        assertThatThrownBy(() -> read(STORY.replace("careful", "hasty").replace("power off a, b", "power off d")))
                 .hasMessageContaining("line 7")
                 .hasMessageContaining("line 12");
     }
