@@ -148,14 +148,17 @@ public record Receipt(
         return asked != null && asked.drill();
     }
 
-    /** When that phase ended; empty if it has no such phase. */
-    public Optional<Duration> until(Step step) {
-        return phases.stream().filter(phase -> phase.step() == step).findFirst().map(Phase::until);
-    }
-
-    /** The guest's own start, from its running process to its first answer; null if the journal does not tell. */
+    /**
+     * The guest's own start, from its running process to its first answer; null if the journal does not tell. By the wall clock of
+     * its node, which reports both: log time moves only with heartbeats.
+     */
     public Duration ownStart() {
-        return until(Step.STARTED).map(outage::minus).filter(took -> !took.isNegative()).orElse(null);
+        return phases.stream()
+                .filter(phase -> phase.step() == Step.STARTED)
+                .findFirst()
+                .map(started -> Duration.between(started.line().at(), recovered.at()))
+                .filter(took -> !took.isNegative())
+                .orElse(null);
     }
 
     /** The word of the fence agent by which its node was fenced; empty if it was fenced otherwise, or not at all. */

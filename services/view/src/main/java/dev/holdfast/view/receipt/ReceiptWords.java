@@ -121,11 +121,12 @@ public final class ReceiptWords {
         return receipt.phases().stream().filter(phase -> phase.step() == step).findFirst().orElseThrow().line().decision().event();
     }
 
-    /** How much of the outage the guest took for itself; null if that is not known. */
+    /** How much of the outage the guest took for itself, which must be known. */
     static String ownStart(Receipt receipt) {
         Duration own = receipt.ownStart();
-        return own == null ? null : Span.of(own) + " from its process to its first answer; the " + Span.of(receipt.outage().minus(own))
-                + " before that were the cluster's";
+        return Span.of(own) + " from its process to its first answer" + (receipt.silent() == null || receipt.silent().compareTo(own) < 0
+                ? ""
+                : ", after " + Span.of(receipt.silent().minus(own)) + " of the outage");
     }
 
     /** How long nobody was served, large. */

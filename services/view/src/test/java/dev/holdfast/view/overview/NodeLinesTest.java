@@ -29,8 +29,8 @@ class NodeLinesTest {
     @Test
     void aNodeWithoutAPoolShowsADash() {
         assertThat(lines(OutputFormat.TSV, null, null)).containsExactly(
-                "NODE\tSTATE\tINCARNATION\tLAST BEAT\tGUARD\tPOOL\tRUNNING",
-                "a\tlive\t1.1\tnewest\tprocess\t-\t-");
+                "NODE\tSTATE\tINCARNATION\tLAST BEAT\tGUARD\tPOOL\tRUNNING\tROLES",
+                "a\tlive\t1.1\tnewest\tprocess\t-\t-\t-");
         assertThat(lines(OutputFormat.JSON, null, null).getFirst()).contains("\"whyNoGuests\":null,\"pool\":null");
     }
 
