@@ -68,7 +68,7 @@ public final class NoNeedlessCut extends Invariant {
 
     @Override
     public void power(PowerStep step) {
-        if (step instanceof PowerStep.CutBegun(FenceNode order, Heartbeat.Seen read, long _) && read != null) {
+        if (step instanceof PowerStep.CutBegun(FenceNode order, Heartbeat.Seen read) && read != null) {
             boolean later = read.incarnation().isNewerThan(order.incarnation())
                     || order.purpose() == CutPurpose.FAILURE && read.offset() > order.lastOffset();
             require(!later, order.by() + " carries out order " + order.order() + ", and has read a later heartbeat of " + order.node());

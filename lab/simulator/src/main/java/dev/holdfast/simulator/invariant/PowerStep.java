@@ -20,7 +20,7 @@ public sealed interface PowerStep {
      *
      * @param read the victim's newest heartbeat that the agent's node has read; null for none
      */
-    record CutBegun(FenceNode order, Heartbeat.Seen read, long at) implements PowerStep {}
+    record CutBegun(FenceNode order, Heartbeat.Seen read) implements PowerStep {}
 
     /**
      * A level was checked or tested in a cluster without faults.

@@ -78,7 +78,7 @@ final class Cutting {
             return;
         }
         if (steps.next().action() == LevelSteps.Action.OFF) {
-            world.invariants.power(new PowerStep.CutBegun(order, life.seen.now().get(order.node()), world.now()));
+            world.invariants.power(new PowerStep.CutBegun(order, life.seen.now().get(order.node())));
         }
         AgentRun.start(life, levels.get(index), steps.next(), order, answer -> step(index, steps.after(answer, "no answer")));
     }

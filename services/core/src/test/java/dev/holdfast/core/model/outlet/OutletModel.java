@@ -39,6 +39,7 @@ final class OutletModel implements Model<World> {
     public void steps(World world, Steps<World> steps) {
         victim(world, steps);
         people(world, steps);
+        mishaps(world, steps);
         decisionMaker(world, steps);
         for (int order = 1; order <= world.cuts().size(); order++) {
             carryOut(world, order, steps);
@@ -79,6 +80,11 @@ final class OutletModel implements Model<World> {
                 steps.to("cables are moved in secret", world.with(device.recabled()));
             }
         }
+    }
+
+    private void mishaps(World world, Steps<World> steps) {
+        Device device = world.device();
+        Log log = world.log();
         for (int outlet = 1; outlet <= 2 && !device.touched(); outlet++) {
             if ((device.on() & outlet) == 0) {
                 steps.to("an outlet is switched on by hand", world.with(device.touched(outlet)));
