@@ -76,8 +76,8 @@ public final class SteadyCluster {
         others.forEach(name -> world.machines.add(new Machine(world, name, false)));
         world.decider.prefer(decisionMakerOn == null ? null : world.machine(decisionMakerOn));
         ClusterSettings settings = new ClusterSettings(
-                1, "cluster-1", Setup.TOPIC_ID, voters, nonVoters(voters.size(), others), timing, coldStartWait, ClusterSettings.SUSPECT_ROUNDS,
-                Map.of(), "simulator", "simulated");
+                1, "cluster-1", Setup.TOPIC_ID, voters, nonVoters(voters.size(), others), timing, coldStartWait,
+                ClusterSettings.SUSPECT_ROUNDS, Map.of(), "simulator", "simulated");
         world.log.write(world.log.settings, "cluster", levels.isEmpty() ? settings : Setup.with(settings, install(levels, powerOnAfter)));
         world.decider.begin();
     }
