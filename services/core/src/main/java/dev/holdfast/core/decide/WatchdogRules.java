@@ -130,6 +130,7 @@ final class WatchdogRules {
         ClusterState state = turn.state();
         boolean empty = node.running().isEmpty() && state.guestsOn(node.name()).isEmpty();
         String obstacle = empty ? obstacleToReset(state) : "guests are still on " + node.name();
+        obstacle = obstacle != null ? obstacle : VoterSync.whyNeeded(state, node.name());
         if (obstacle == null && node.isLive()) {
             turn.decide(Rule.WATCHDOG, new WatchdogTestBegun(node.name(), trial.orderedAt(state.clock().now())));
         } else if (waited.compareTo(MOVED_WITHIN) > 0) {

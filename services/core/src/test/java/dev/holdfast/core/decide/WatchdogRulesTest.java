@@ -8,6 +8,7 @@ import dev.holdfast.core.event.WatchdogEvent.WatchdogTestBegun;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.roles.NodeRoles;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,20 @@ class WatchdogRulesTest {
         cluster.beatsFor(Duration.ofSeconds(1));
 
         assertThat(cluster.db().mayRunOn("a")).isFalse();
+        assertThat(isOrdered()).isTrue();
+    }
+
+    @Test
+    void feedingGoesOnWhileAnotherVoterCatchesUp() {
+        RoleHolders.are(cluster, "a", "a");
+        cluster.machine("c").roles = NodeRoles.NONE;
+        cluster.beatsFor(Duration.ofSeconds(1));
+        ask("b");
+        cluster.beatsFor(Duration.ofSeconds(2));
+        assertThat(isOrdered()).isFalse();
+
+        RoleHolders.are(cluster, "a", "a");
+
         assertThat(isOrdered()).isTrue();
     }
 
