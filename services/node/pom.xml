@@ -21,6 +21,7 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-recovery</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId>

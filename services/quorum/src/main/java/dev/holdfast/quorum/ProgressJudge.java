@@ -10,7 +10,7 @@ import java.time.Duration;
 final class ProgressJudge {
 
     /** An active task commits every {@link QuorumSettings#COMMIT_INTERVAL}, and its first time within seconds. */
-    static final Duration ACTIVE_LIMIT = Duration.ofSeconds(4);
+    static final Duration ACTIVE_LIMIT = QuorumSettings.COMMIT_INTERVAL.plusMillis(3_500);
 
     /** Longer than any takeover, so that nobody gives up just before its turn. */
     static final Duration STANDBY_LIMIT = Duration.ofSeconds(15);

@@ -19,11 +19,15 @@ final class ProgressWatch {
     private static final TopicPartition IN = partition(TopicCatalogue.NODE_HEARTBEATS);
     private static final TopicPartition OUT = partition(TopicCatalogue.AUDIT_JOURNAL);
 
+    /** A standby has far more time than the active task, and each question is a request to the leading broker. */
+    private static final int STANDBY_ASKS_EVERY = 4;
+
     private final Admin admin;
     private final QuorumClient client;
     private final ProgressJudge judge;
     private long firstCommitted = -1;
     private boolean committed;
+    private long looks;
 
     /**
      * @param givenUp clients given up in a row before this one
@@ -36,6 +40,9 @@ final class ProgressWatch {
 
     /** Looks once. If Kafka does not answer, nothing is known and nothing is held against the client. */
     boolean isStuck() throws InterruptedException {
+        if (looks++ % STANDBY_ASKS_EVERY != 0 && !client.isActive()) {
+            return false;
+        }
         try {
             ListOffsetsResult ends = admin.listOffsets(
                     Map.of(IN, OffsetSpec.latest(), OUT, OffsetSpec.latest()),

@@ -1,6 +1,7 @@
 package dev.holdfast.quorum;
 
 import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.quorum.topology.Commits;
 import dev.holdfast.quorum.topology.ConstantTimestamp;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,8 +22,14 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
     /** Name of the application, the group, and the beginning of the names of internal topics, in every cluster. */
     public static final String APPLICATION = "holdfast-quorum";
 
-    /** How long inputs that decide nothing may wait for their commit; a decision commits at once. */
-    static final Duration COMMIT_INTERVAL = Duration.ofMillis(500);
+    /** How long heartbeats that change nothing may wait for their commit; all else is committed sooner, see {@link Commits}. */
+    static final Duration COMMIT_INTERVAL = Duration.ofMillis(1_500);
+
+    /** Longer than that, so that a transaction begins with its commit: one that a dead node left open holds up its successor. */
+    private static final Duration LINGER = COMMIT_INTERVAL.plusMillis(500);
+
+    /** Kafka counts the wait in the batch into it. What is left is how long a commit outlasts a log that stands still. */
+    private static final Duration DELIVERY_TIMEOUT = COMMIT_INTERVAL.plusMillis(4_500);
 
     private static final int POLL_MS = 100;
 
@@ -37,6 +44,11 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
         }
     }
 
+    /** Whether the member of the group with that client id runs on that node. Kafka Streams names it after its thread. */
+    public static boolean isMemberOf(String node, String clientId) {
+        return clientId.startsWith(node + "-streams-StreamThread-");
+    }
+
     /** Settings of one Kafka Streams client. */
     Map<String, Object> streams() {
         Map<String, Object> settings = new HashMap<>(clients.streams());
@@ -49,7 +61,9 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
         settings.put(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.put(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, -1L);
         // A commit sends what is due at once; before it nobody can read it, so batches may as well fill up.
-        settings.put(StreamsConfig.producerPrefix("linger.ms"), (int) COMMIT_INTERVAL.toMillis());
+        settings.put(StreamsConfig.producerPrefix("linger.ms"), (int) LINGER.toMillis());
+        settings.put(StreamsConfig.producerPrefix("batch.size"), Commits.BATCH_BYTES);
+        settings.put(StreamsConfig.producerPrefix("delivery.timeout.ms"), (int) DELIVERY_TIMEOUT.toMillis());
         // Of what fits into one commit zstd saves a tenth more, and takes a reader three times as long. This one also goes
         // on in plain Java where no native code can be loaded.
         settings.put(StreamsConfig.producerPrefix("compression.type"), "lz4");

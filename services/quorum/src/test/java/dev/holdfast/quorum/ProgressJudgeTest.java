@@ -66,18 +66,18 @@ class ProgressJudgeTest {
     void eachClientGivenUpIsFollowedByAMorePatientJudge() {
         ProgressJudge patient = new ProgressJudge(2);
         boolean stuck = false;
-        for (int step = 0; step <= 32; step++) {
+        for (int step = 0; step <= 40; step++) {
             stuck |= patient.isStuck(new Sighting(STEP.multipliedBy(step), step, 0, true, 0));
         }
         assertThat(stuck).as("within four times the limit").isFalse();
-        assertThat(patient.isStuck(new Sighting(STEP.multipliedBy(33), 33, 0, true, 0))).isTrue();
+        assertThat(patient.isStuck(new Sighting(STEP.multipliedBy(41), 41, 0, true, 0))).isTrue();
     }
 
     @Test
     void timeInWhichTheLogStoodStillDoesNotCount() {
         assertThat(stuckWithin(Duration.ofSeconds(2), () -> logEnd++)).isFalse();
         assertThat(stuckWithin(Duration.ofMinutes(1), () -> { })).isFalse();
-        assertThat(stuckWithin(Duration.ofSeconds(2), () -> logEnd++)).isFalse();
+        assertThat(stuckWithin(ProgressJudge.ACTIVE_LIMIT.minusSeconds(2), () -> logEnd++)).isFalse();
         logEnd++;
         assertThat(look()).isTrue();
     }

@@ -34,6 +34,7 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
     private final EntityCodec entities;
     private final CheckpointPlan checkpoints;
     private ProcessorContext<String, Step> context;
+    private Commits commits;
     private EntityStore store;
     private ClusterState state;
     private JournalHead head;
@@ -50,6 +51,7 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
     @Override
     public void init(ProcessorContext<String, Step> context) {
         this.context = context;
+        this.commits = new Commits(context);
         this.store = new EntityStore(context.getStateStore(QuorumTopology.STORE), entities);
         EntityStore.Stored stored = store.load();
         this.state = stored.state();
@@ -67,9 +69,7 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
         store.save(state, next, step.journal().head());
         state = next;
         head = step.journal().head();
-        if (step.isUrgent()) {
-            context.commit();
-        }
+        commits.after(step);
     }
 
     private Instant now() {

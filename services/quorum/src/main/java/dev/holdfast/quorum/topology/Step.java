@@ -29,4 +29,9 @@ record Step(Consumed record, Reading reading, ClusterState before, Turn turn, Jo
         return turn.decisions().stream().anyMatch(decision -> !(decision.event() instanceof ClusterEvent.RecordRefused)
                 && !(decision.event() instanceof NodeEvent.ImpersonationRejected));
     }
+
+    /** Whether it is a heartbeat that puts nothing on any topic but the journal. */
+    boolean isPlainHeartbeat() {
+        return reading.input().heartbeatLog() && Output.ALL.stream().allMatch(output -> output.records().apply(this).isEmpty());
+    }
 }

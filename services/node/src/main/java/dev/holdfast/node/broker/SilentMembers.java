@@ -1,0 +1,103 @@
+package dev.holdfast.node.broker;
+
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.quorum.QuorumSettings;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import kafka.server.BrokerServer;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Member;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the decision maker's task from a node that fell silent while it coordinated the group. A new coordinator gives every member
+ * a whole new session ({@code GroupMetadataManager.onLoaded}), so nothing would be decided for another 1.5 s, though that node has
+ * been silent for a session already: its broker was fenced for it.
+ *
+ * <p>Kafka removes a member that leaves as it removes one whose session has ended. So one that still lives can commit nothing more,
+ * and joins again. If anything fails here, the session ends as it would have.
+ */
+final class SilentMembers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SilentMembers.class);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+
+    /** After that the node may be back, with a member that is not silent. */
+    private static final Duration LIMIT = Duration.ofMillis(1_500);
+
+    private final GroupCoordinator coordinator;
+
+    SilentMembers(GroupCoordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    /** To be called once the broker serves. Ends with the broker. */
+    static void watch(NodeConfig config, BrokerServer broker) {
+        SilentMembers members = new SilentMembers(broker.groupCoordinator());
+        LostCoordinator watch = new LostCoordinator(config.id(), silent -> Thread.ofPlatform().daemon().name("silent-members")
+                .start(() -> members.remove(config.cluster().nodeOf(silent))));
+        broker.sharedServer().loader().installPublishers(List.of(watch));
+    }
+
+    /** Removes the members of that node, as soon as the group is loaded. */
+    void remove(String node) {
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        try {
+            for (Member member : loadedGroup(deadline).members()) {
+                if (QuorumSettings.isMemberOf(node, member.clientId())) {
+                    LOG.info("node {} is silent, so its quorum service leaves the group: {}", node, leave(member));
+                }
+            }
+        } catch (ExecutionException | TimeoutException notNow) {
+            LOG.info("the quorum service of node {} stays in the group until its session ends: {}", node, notNow.toString());
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private DescribedGroup loadedGroup(long deadline) throws ExecutionException, InterruptedException, TimeoutException {
+        while (System.nanoTime() - deadline < 0) {
+            DescribedGroup group = coordinator
+                    .streamsGroupDescribe(context(ApiKeys.STREAMS_GROUP_DESCRIBE), List.of(QuorumSettings.APPLICATION))
+                    .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).getFirst();
+            if (group.errorCode() == Errors.NONE.code()) {
+                return group;
+            }
+            Thread.sleep(BETWEEN_LOOKS);
+        }
+        throw new TimeoutException("the group was not loaded within " + LIMIT.toMillis() + " ms");
+    }
+
+    private String leave(Member member) throws ExecutionException, InterruptedException, TimeoutException {
+        StreamsGroupHeartbeatRequestData leaving = new StreamsGroupHeartbeatRequestData()
+                .setGroupId(QuorumSettings.APPLICATION)
+                .setMemberId(member.memberId())
+                .setMemberEpoch(StreamsGroupHeartbeatRequest.LEAVE_GROUP_MEMBER_EPOCH);
+        short error = coordinator.streamsGroupHeartbeat(context(ApiKeys.STREAMS_GROUP_HEARTBEAT), leaving)
+                .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS).data().errorCode();
+        return error == Errors.NONE.code() ? "done" : Errors.forCode(error).message();
+    }
+
+    private static RequestContext context(ApiKeys request) {
+        return new RequestContext(
+                new RequestHeader(request, request.latestVersion(), "silent-members", 0), "", InetAddress.getLoopbackAddress(),
+                KafkaPrincipal.ANONYMOUS, new ListenerName(BrokerProperties.BROKER_LISTENER), SecurityProtocol.PLAINTEXT,
+                ClientInformation.EMPTY, false);
+    }
+}
