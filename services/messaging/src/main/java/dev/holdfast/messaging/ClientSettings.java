@@ -38,6 +38,21 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
     /** An empty fetch is answered after this, well within a request's timeout; one with records at once. */
     private static final int FETCH_WAIT_MS = 500;
 
+    /**
+     * The same for a reader that seldom finds anything. Its requests time out later by as much, so a busy broker has the same time
+     * to answer. It notices a silent broker after 2 s at the latest: nothing new can be decided before that.
+     */
+    private static final int QUIET_FETCH_WAIT_MS = 1000;
+
+    /**
+     * A client that has nothing to send learns of a silent broker only when it renews its metadata. If it has not by the time it is
+     * needed, it waits for that broker for a whole request timeout. A report is needed 4 s after the loss at the earliest.
+     */
+    private static final int PRODUCER_METADATA_AGE_MS = 2000;
+
+    /** The same for the producer and the admin client of a standby, which are needed within a second of the new leader. */
+    private static final int STANDBY_METADATA_AGE_MS = 1000;
+
     public ClientSettings {
         if (bootstrap.isBlank()) {
             throw new IllegalArgumentException("bootstrap is empty; it must name host:port of at least one broker");
@@ -92,6 +107,7 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
                 (int) Math.max(giveUpAfter.toMillis(), REQUEST_TIMEOUT_MS));
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
+        settings.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, PRODUCER_METADATA_AGE_MS);
         return settings;
     }
 
@@ -106,6 +122,14 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, LONGEST_BLOCK_MS);
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS);
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        return settings;
+    }
+
+    /** As {@link #reader}, for one that waits all its life for the next decision or order: it asks half as often. */
+    public Map<String, Object> quietReader(String use) {
+        Map<String, Object> settings = reader(use);
+        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, QUIET_FETCH_WAIT_MS);
+        settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS + QUIET_FETCH_WAIT_MS - FETCH_WAIT_MS);
         return settings;
     }
 
@@ -131,12 +155,16 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
                         ProducerConfig.MAX_BLOCK_MS_CONFIG, LONGEST_BLOCK_MS,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, LONGEST_BLOCK_MS,
                         ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 2000,
+                        ProducerConfig.METADATA_MAX_AGE_CONFIG, STANDBY_METADATA_AGE_MS,
                         ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES)
                 .forEach((key, value) -> settings.put("producer." + key, value));
         settings.put("consumer." + ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS);
         settings.put("consumer." + ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, LONGEST_BLOCK_MS);
+        // On a standby it has no partitions, and then looks for some after each back-off (AsyncKafkaConsumer.pollForFetches).
+        settings.put("main.consumer." + ConsumerConfig.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MAX_MS);
         // It asks the leader it knows where a changelog ends, and waits for this long for one that is dead by now.
         settings.put("admin." + CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
+        settings.put("admin." + CommonClientConfigs.METADATA_MAX_AGE_CONFIG, STANDBY_METADATA_AGE_MS);
         return settings;
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.messaging;
 
 import java.time.Duration;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
@@ -55,7 +56,8 @@ public final class ReadingLoop implements AutoCloseable {
     /** Never throws: whoever closes this has more to close, a port for example. */
     private void closeConsumer() {
         try {
-            consumer.close();
+            // It has nothing to commit, and would wait for the answer to its last fetch.
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
         } catch (RuntimeException failed) {
             LOG.warn("{}: the consumer did not close: {}", name, failed.toString());
         }

@@ -38,6 +38,22 @@ class ClientSettingsTest {
     }
 
     @Test
+    void aQuietReaderAsksLessOftenAndLeavesTheBrokerAsMuchTime() {
+        Map<String, Object> quiet = settings.quietReader("x");
+        Map<String, Object> usual = settings.reader("x");
+        int longer = (int) quiet.get("fetch.max.wait.ms") - (int) usual.get("fetch.max.wait.ms");
+        assertThat(longer).isPositive();
+        assertThat(quiet).containsEntry("request.timeout.ms", (int) usual.get("request.timeout.ms") + longer);
+    }
+
+    @Test
+    void theIdleClientsOfAStandbyRenewTheirMetadataEverySecond() {
+        StreamsConfig streams = new StreamsConfig(withApplication());
+        assertThat(streams.getProducerConfigs("p")).containsEntry("metadata.max.age.ms", 1_000);
+        assertThat(streams.getAdminConfigs("c")).containsEntry("metadata.max.age.ms", 1_000);
+    }
+
+    @Test
     void aClientAsksWhoLeadsBeforeItTriesADeadLeaderAgain() {
         Map<String, Object> any = settings.common("any");
         int asksAfter = (int) any.get("retry.backoff.max.ms");

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -15,6 +16,9 @@ import org.apache.kafka.clients.producer.Producer;
 public final class BrokerClients implements KafkaClients {
 
     private static final Duration KEEP_TRYING = Duration.ofMinutes(2);
+
+    /** The uses that follow decisions or orders for as long as they live. Others ask and close, and would wait for their last fetch. */
+    private static final Set<String> QUIET_READERS = Set.of("decisions", "decision-news", "guest-commands", "replica-commands");
 
     private final Function<ServiceName, ClientSettings> byService;
     private final ClientSettings settings;
@@ -51,7 +55,7 @@ public final class BrokerClients implements KafkaClients {
 
     @Override
     public Consumer<byte[], byte[]> reader(String use) {
-        Map<String, Object> reader = settings.reader(use);
+        Map<String, Object> reader = QUIET_READERS.contains(use) ? settings.quietReader(use) : settings.reader(use);
         return new KafkaConsumer<>(reader);
     }
 
