@@ -38,6 +38,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
 
+    private final NodeConfig node;
     private final KafkaConfig config;
     private final CrashRecovery recovery;
     private final ControllerServer controller;
@@ -56,6 +57,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      */
     public EmbeddedBroker(NodeConfig config, NodeFolder folder, Consumer<BrokerFault> onFault) {
         surfaceFaults(onFault);
+        this.node = config;
         this.config = KafkaConfig.fromProps(BrokerProperties.of(config, folder), false);
         var storage = KafkaRaftServer.initializeLogDirs(this.config, LoggerFactory.getLogger(EmbeddedBroker.class), "");
         QuorumConfig quorum = this.config.quorumConfig();
@@ -85,6 +87,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      * @throws RuntimeException if it cannot start, e.g. because its ports are in use
      */
     public void start() {
+        RequestHistograms.register();
         controller.startup();
         try {
             recovery.run(awaitQuorum(controller.metadataCache(), controller.incarnationId()));
@@ -94,6 +97,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
         broker.startup();
         leader.watch();
+        SilentMembers.watch(node, broker);
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));
     }
 
