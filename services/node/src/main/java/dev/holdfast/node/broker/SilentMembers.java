@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import kafka.server.BrokerServer;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Member;
@@ -38,8 +39,8 @@ final class SilentMembers {
     private static final Logger LOG = LoggerFactory.getLogger(SilentMembers.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
 
-    /** After that the node may be back, with a member that is not silent. */
-    private static final Duration LIMIT = Duration.ofMillis(1_500);
+    /** Loading the group takes a moment, and seconds on a busy machine. */
+    private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private final GroupCoordinator coordinator;
 
@@ -51,16 +52,16 @@ final class SilentMembers {
     static void watch(NodeConfig config, BrokerServer broker) {
         SilentMembers members = new SilentMembers(broker.groupCoordinator());
         LostCoordinator watch = new LostCoordinator(config.id(), silent -> Thread.ofPlatform().daemon().name("silent-members")
-                .start(() -> members.remove(config.cluster().nodeOf(silent))));
+                .start(() -> members.remove(config.cluster().nodeOf(silent), () -> broker.metadataCache().isBrokerFenced(silent))));
         broker.sharedServer().loader().installPublishers(List.of(watch));
     }
 
-    /** Removes the members of that node, as soon as the group is loaded. */
-    void remove(String node) {
+    /** Removes the members of that node, as soon as the group is loaded, unless the node is back by then. */
+    void remove(String node, BooleanSupplier isStillSilent) {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         try {
             for (Member member : loadedGroup(deadline).members()) {
-                if (QuorumSettings.isMemberOf(node, member.clientId())) {
+                if (QuorumSettings.isMemberOf(node, member.clientId()) && isStillSilent.getAsBoolean()) {
                     LOG.info("node {} is silent, so its quorum service leaves the group: {}", node, leave(member));
                 }
             }

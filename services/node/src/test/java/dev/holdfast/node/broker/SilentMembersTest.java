@@ -34,7 +34,7 @@ class SilentMembersTest {
         answers.add(new DescribedGroup().setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code()));
         answers.add(groupOf("a", "ab", "a-streams", "b"));
 
-        members.remove("a");
+        members.remove("a", () -> true);
 
         assertThat(requests).containsExactly(
                 new StreamsGroupHeartbeatRequestData().setGroupId("holdfast-quorum").setMemberId("member of a").setMemberEpoch(-1));
@@ -44,7 +44,16 @@ class SilentMembersTest {
     void nobodyLeavesIfTheSilentNodeWasNoMember() {
         answers.add(groupOf("b", "c"));
 
-        members.remove("a");
+        members.remove("a", () -> true);
+
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsBackKeepsItsMember() {
+        answers.add(groupOf("a", "b"));
+
+        members.remove("a", () -> false);
 
         assertThat(requests).isEmpty();
     }
