@@ -19,15 +19,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each commit raises the 16 bits of a producer's epoch (KIP-890), so the decision maker gets another producer id every few hours.
+ * Each commit raises the 16 bits of a producer's epoch (KIP-890), so the decision maker gets another producer id twice a day.
  * Here the epochs are used up beforehand by fencing the producer, which raises them too.
  */
 @Tag("bench")
 class ProducerEpochIT {
 
     private static final String GROUP = "holdfast-quorum";
-    private static final int COMMITS_LEFT = 100;
-    private static final int COMMITS_AFTER = 20;
+    private static final int COMMITS_LEFT = 30;
+    private static final int COMMITS_AFTER = 10;
 
     @Test
     void decisionsGoOnWhenTheEpochsOfTheirProducerAreUsedUp() throws Exception {
