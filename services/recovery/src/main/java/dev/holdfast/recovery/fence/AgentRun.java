@@ -23,7 +23,7 @@ import java.util.OptionalInt;
 public record AgentRun(
         List<String> command, List<String> input, Map<String, String> environment, boolean withErrors, Duration limit) {
 
-    /** The longest metadata in fence-agents 4.12 has less than a tenth of that. */
+    /** Metadata is the longest that an agent prints: about 10 KB. */
     public static final int MOST_OUTPUT = 256 * 1024;
 
     /** The group ends itself so much after the limit, should this process stand still. */
