@@ -8,6 +8,8 @@ groups:
     rules:
       - record: holdfast:node_state:max
         expr: max by (node, state) (holdfast_node_state and on (instance) (holdfast_quorate == 1))
+      - record: holdfast:fence_level_ok:max
+        expr: max by (node) (holdfast_fence_level_ok and on (instance) (holdfast_quorate == 1))
       - record: holdfast:guest_wanted:max
         expr: max by (guest) (holdfast_guest_wanted and on (instance) (holdfast_quorate == 1))
       - record: holdfast:guest_answering:max
@@ -62,9 +64,7 @@ groups:
           summary: "Node {{ $labels.node }} is fenced. Its guests run elsewhere, and one more failure may stop them."
           action: "holdfast why {{ $labels.node }}; repair it and start it again"
       - alert: HoldfastNoUsableFenceLevel
-        expr: >-
-          max by (node) (holdfast_fence_level_ok and on (instance) (holdfast_quorate == 1)) == 0
-          and on (node) (holdfast:node_state:max{state="live"} == 1)
+        expr: holdfast:fence_level_ok:max == 0 and on (node) (holdfast:node_state:max{state="live"} == 1)
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
         aliases = "show",
         description = {
             "List the fence levels of each node.",
-            "Shows what the log knows: the last reading with its age, and whether a level is tested and used. 'fence check' reads them now.",
+            "Shows what the log knows: the last reading with its age, and whether a level is tested and used.",
+            "'fence check' reads them now.",
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** Warns of nodes that came close to losing their power although they were healthy. */
 final class NearMisses {
 
-    private static final Pattern SERIES = Pattern.compile("(?m)^holdfast_silence_max_seconds\\{node=\"([^\"]+)\",?} (\\d{1,6}(?:\\.\\d+)?)$");
+    private static final Pattern SERIES =
+            Pattern.compile("(?m)^holdfast_silence_max_seconds\\{node=\"([^\"]+)\",?} (\\d{1,6}(?:\\.\\d+)?)$");
 
     private NearMisses() {}
 

@@ -45,9 +45,12 @@ class EquipmentTest {
 
     @Test
     void aMissingToolIsNamedOnce() {
-        routes.put("/fencing/agents/fence_ipmilan", new NodeHttp.Answer(200, new InstalledAgent(List.of("ipmitool_path"), METADATA).text()));
+        routes.put(
+                "/fencing/agents/fence_ipmilan",
+                new NodeHttp.Answer(200, new InstalledAgent(List.of("ipmitool_path"), METADATA).text()));
 
-        assertThat(of("c").lacks()).containsExactly("c: fence_ipmilan needs /usr/bin/ipmitool, which is not installed: apt install ipmitool");
+        assertThat(of("c").lacks())
+                .containsExactly("c: fence_ipmilan needs /usr/bin/ipmitool, which is not installed: apt install ipmitool");
     }
 
     @Test

@@ -148,7 +148,8 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                     advice(node)));
         } else if (node.closed() != null) {
             findings.add(Finding.warning(Area.NODE, name, "Node " + name + " takes no guests: it is " + node.closed(),
-                    NodeFencing.of(node).closed() != null ? "" : "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
+                    NodeFencing.of(node).closed() != null ? ""
+                            : "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
         }
         findings.addAll(FenceFindings.of(state.settings(), node));
         if (node.isLive() && !node.hasGuard()) {

@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.FencingSettings;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.replication.CopyStatus;
 import java.io.IOException;
@@ -130,6 +137,14 @@ class PrometheusRulesTest {
             node.logDisk = Optional.of(new LogDiskWatch.Room(2, 1));
             node.tally.decided(Measures.decided(new GuestRecovered(
                     "db", "b", 4, Duration.ofSeconds(11), null, null, null, null, "a/1.1", Duration.ZERO, null)));
+            FenceLevel bmc = new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of(), List.of(), Duration.ofSeconds(5));
+            ClusterSettings settings = new ClusterSettings(1, "id", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", "")
+                    .nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of("a", List.of(bmc))), "", "");
+            node.cluster = Optional.of(new ClusterView(settings, false, null, null, 0, List.of()));
+            node.tally.silences().read(
+                    new Heartbeat("a", "topic", new Incarnation(1, 1), "boot", 1, Map.of(), 0, -1, Duration.ZERO, Duration.ZERO,
+                            Duration.ZERO, "process", 1, Map.of(), null),
+                    0);
             awaitPause(node);
             return node.values().keySet().stream()
                     .map(series -> series.replaceFirst("\\{.*", ""))

@@ -69,7 +69,8 @@ final class AgentOptions {
                     .orElse(". List its options with: " + level.agent() + " -o metadata");
             refuse(field, null, level.agent() + " has no such option" + meant);
         } else if (field.startsWith("options.") && isSecret(metadata.parameters().get(option))) {
-            refuse(field, null, "a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {" + option + ": NAME}");
+            refuse(field, null, "a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {"
+                    + option + ": NAME}");
         } else if (!given.add(metadata.currentName(option))) {
             refuse(field, null, "sets " + metadata.currentName(option) + " a second time: keep one of them");
         }
