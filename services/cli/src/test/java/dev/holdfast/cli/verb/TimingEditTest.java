@@ -40,7 +40,7 @@ class TimingEditTest {
                 .hasMessageContaining("unknown setting 'leas'").hasMessageContaining("beat, lease, wd, feed, margin and rho");
         assertThatThrownBy(() -> edit.set("lease=7")).isInstanceOf(Failure.class).hasMessageContaining("500ms or 5s");
         assertThatThrownBy(() -> edit.set("rho=x")).isInstanceOf(Failure.class).hasMessageContaining("0.001");
-        assertThatThrownBy(() -> edit.profile("quick")).isInstanceOf(Failure.class)
+        assertThatThrownBy(() -> edit.profile("hasty")).isInstanceOf(Failure.class)
                 .hasMessageContaining("fast, default, careful");
     }
 }
