@@ -63,10 +63,10 @@ class ScenarioCommandTest {
 
     @Test
     void whatIsNoScenarioIsRefusedWithEveryMistakeAndNothingIsRun() throws IOException {
-        Path file = story(STORY.replace("fast", "quick").replace("clear db", "clear web"));
+        Path file = story(STORY.replace("fast", "hasty").replace("clear db", "clear web"));
 
         assertThat(run("run", file.toString())).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains("line 4: profile 'quick'", "line 7: guest is 'web'");
+        assertThat(err.toString()).contains("line 4: profile 'hasty'", "line 7: guest is 'web'");
         assertThat(run("run", "no-such-story")).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains("scenario is 'no-such-story'");
         assertThat(out.toString()).isEmpty();
