@@ -2,9 +2,12 @@ package dev.holdfast.core.decide;
 
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettingsRule;
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.guest.Violation;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
 
@@ -21,11 +24,17 @@ final class FencingChangeRule {
         }
         for (NodeState node : state.nodes().values()) {
             List<FenceLevel> levels = next.fencing() == null ? List.of() : next.fencing().levelsOf(node.name());
-            String busy = FenceCommands.busy(node);
+            String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : FenceCommands.busy(node);
             if (busy != null && !levels.equals(PowerRules.levelsOf(state, node.name()))) {
                 return busy + ": its levels cannot change now; ask again when that is over";
             }
         }
         return null;
+    }
+
+    /** Other levels would leave it off, or switch on another outlet than the one that was cut. */
+    private static boolean waitsForPower(NodeState node) {
+        PowerCut off = NodeFencing.of(node).off();
+        return node.liveness() == Liveness.FENCED && off != null && off.leftOff() == null;
     }
 }

@@ -28,6 +28,9 @@ public record WatchdogDevice(String name, List<Duration> timeouts) {
     /** Up to here 2 % are less than a second, so what is added to wd for them never selects a longer timeout. */
     public static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(45);
 
+    /** To lease + wd of the cluster, for a device that takes every number of seconds. It counts where heartbeats were lost. */
+    public static final Duration ADDS_AT_MOST = Duration.ofSeconds(5);
+
     private static final Duration LATE_BY = Duration.ofMillis(250);
     private static final int LATE_BY_PARTS = 50;
     private static final String NOT_FED = ", not fed";

@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Trouble;
+import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
@@ -30,7 +31,8 @@ public final class Observation {
         Duration inForce = state.settings() == null ? Duration.ZERO : state.settings().timing().leaseAndWd();
         ClusterState next = state;
         for (NodeState node : state.nodes().values()) {
-            next = next.withNode(node.heardFrom(offset, inForce));
+            Duration added = WatchdogDevice.isNamedBy(node.guardKind()) ? WatchdogDevice.ADDS_AT_MOST : Duration.ZERO;
+            next = next.withNode(node.heardFrom(offset, inForce.plus(added)));
         }
         return next;
     }

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.ClusterEvent.SettingsRefused;
 import dev.holdfast.core.event.FenceEvent.FencingWithdrawn;
 import dev.holdfast.core.event.FenceEvent.PowerLeftOff;
 import dev.holdfast.core.event.FenceEvent.PowerOnNode;
@@ -62,6 +63,19 @@ class PowerBackTest {
         cluster.crashUntilFenced("a");
 
         assertThat(devices.await(PowerOnNode.class).node()).isEqualTo("a");
+    }
+
+    @Test
+    void theLevelsOfANodeStayUntilItIsSwitchedOn() {
+        cutAndProven();
+
+        devices.set(null);
+
+        assertThat(cluster.last(SettingsRefused.class).reason()).startsWith("a is yet to be switched on");
+        devices.await(PowerOnNode.class);
+        devices.switchOn(true);
+        devices.set(null);
+        assertThat(cluster.state().settings().fencing()).isNull();
     }
 
     @Test

@@ -9,7 +9,10 @@ import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.roles.NodeRoles;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Observation;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +43,17 @@ class WatchdogRulesTest {
 
         assertThat(cluster.db().mayRunOn("a")).isFalse();
         assertThat(isOrdered()).isTrue();
+    }
+
+    @Test
+    void lostHeartbeatsOfANodeWithADeviceMayHaveNamedItsLongerTimes() {
+        Duration withDevice = new WatchdogDevice(DEVICE, List.of(WatchdogDevice.SHORTEST_TIMEOUT))
+                .timingFor(Cluster.TIMING)
+                .leaseAndWd();
+
+        ClusterState after = Observation.logInterrupted(cluster.state(), cluster.logEnd());
+
+        assertThat(after.node("a").silence()).isGreaterThanOrEqualTo(withDevice).isGreaterThan(after.node("c").silence());
     }
 
     @Test
