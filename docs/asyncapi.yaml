@@ -156,11 +156,13 @@ channels:
   fence.commands:
     address: fence.commands
     title: FenceCommandsValue
-    summary: Orders to power a node off.
+    summary: Orders to power a node off or on, each to one incarnation of another node.
     description: 'Written by: the quorum service. Kept: 30 days.'
     messages:
       FenceNode:
         $ref: '#/components/messages/fence.commands.FenceNode'
+      PowerOnNode:
+        $ref: '#/components/messages/fence.commands.PowerOnNode'
     bindings:
       kafka:
         topic: fence.commands
@@ -175,14 +177,17 @@ channels:
   fence.reports:
     address: fence.reports
     title: FenceReportsValue
-    summary: 'What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused
-      as unasked and fences no node.'
+    summary: What became of alerts, and what fence agents said. A FenceReport counts only as the answer to the open order.
     description: 'Written by: the recovery service of the node that ran the fence agent or sent the alert. Kept: 30 days.'
     messages:
       FenceReport:
         $ref: '#/components/messages/fence.reports.FenceReport'
       AlertReport:
         $ref: '#/components/messages/fence.reports.AlertReport'
+      FenceCheck:
+        $ref: '#/components/messages/fence.reports.FenceCheck'
+      PowerOnReport:
+        $ref: '#/components/messages/fence.reports.PowerOnReport'
     bindings:
       kafka:
         topic: fence.reports
@@ -432,18 +437,20 @@ operations:
     action: send
     channel:
       $ref: '#/channels/fence.commands'
-    summary: Orders to power a node off.
+    summary: Orders to power a node off or on, each to one incarnation of another node.
     messages:
       - $ref: '#/channels/fence.commands/messages/FenceNode'
+      - $ref: '#/channels/fence.commands/messages/PowerOnNode'
   sendFenceReports:
     action: send
     channel:
       $ref: '#/channels/fence.reports'
-    summary: 'What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused
-      as unasked and fences no node.'
+    summary: What became of alerts, and what fence agents said. A FenceReport counts only as the answer to the open order.
     messages:
       - $ref: '#/channels/fence.reports/messages/FenceReport'
       - $ref: '#/channels/fence.reports/messages/AlertReport'
+      - $ref: '#/channels/fence.reports/messages/FenceCheck'
+      - $ref: '#/channels/fence.reports/messages/PowerOnReport'
   sendReplicaCommands:
     action: send
     channel:
@@ -828,7 +835,7 @@ components:
     fence.commands.FenceNode:
       name: FenceNode
       title: FenceNode
-      summary: A node is to be powered off by a fence agent. Answered by a FenceReport that names the same incarnation.
+      summary: A node is to be powered off by a fence agent. Answered by a FenceReport that names the same order.
       headers:
         allOf:
           - $ref: '#/components/schemas/CloudEventHeaders'
@@ -836,6 +843,28 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.FenceNode
+      payload:
+        $ref: '#/components/schemas/fence.commands-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the node to be powered off.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    fence.commands.PowerOnNode:
+      name: PowerOnNode
+      title: PowerOnNode
+      summary: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same order.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.PowerOnNode
       payload:
         $ref: '#/components/schemas/fence.commands-value'
       bindings:
@@ -880,6 +909,50 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.AlertReport
+      payload:
+        $ref: '#/components/schemas/fence.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the node that was to be powered off, or to send an alert.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    fence.reports.FenceCheck:
+      name: FenceCheck
+      title: FenceCheck
+      summary: What a node read of a fence level. A node that reports on itself names its own BMC, as /dev/ipmi0 tells it.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.FenceCheck
+      payload:
+        $ref: '#/components/schemas/fence.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the node that was to be powered off, or to send an alert.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    fence.reports.PowerOnReport:
+      name: PowerOnReport
+      title: PowerOnReport
+      summary: What became of a PowerOnNode.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.PowerOnReport
       payload:
         $ref: '#/components/schemas/fence.reports-value'
       bindings:
@@ -1643,8 +1716,8 @@ components:
     node.heartbeats-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: node.heartbeats-value
-      x-version: 3
-      x-derived-id: 1360126855
+      x-version: 4
+      x-derived-id: 1343684248
       schema:
         type: record
         name: NodeHeartbeatsValue
@@ -1856,6 +1929,27 @@ components:
                             default: []
                     doc: 'What the node has for virtual machines, when that is news. Null: as it was said before.'
                     default: null
+                  - name: roles
+                    type:
+                      - 'null'
+                      - type: record
+                        name: NodeRoles
+                        doc: The leading roles that a node holds, by its own word.
+                        fields:
+                          - name: controller
+                            type: boolean
+                            doc: Whether it is Kafka's active controller.
+                          - name: leadsLog
+                            type: boolean
+                            doc: Whether its broker leads every topic of which it has a copy.
+                          - name: decides
+                            type: boolean
+                            doc: Whether it runs the decision maker.
+                          - name: inSync
+                            type: boolean
+                            doc: Whether its broker is in sync and its decision maker or standby has caught up.
+                    doc: 'The leading roles that a voter holds. Null: it is no voter, or does not know them.'
+                    default: null
               - type: record
                 name: Lapsed
                 doc: 'The last record of an incarnation: it gave its lease up or lost it, and starts nothing any more. It
@@ -1892,8 +1986,8 @@ components:
     cluster.settings-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.settings-value
-      x-version: 2
-      x-derived-id: 1158847060
+      x-version: 3
+      x-derived-id: 1767399059
       schema:
         type: record
         name: ClusterSettingsValue
@@ -2010,6 +2104,82 @@ components:
                     doc: IPv4 address of each node whose address was changed, by node. A node that is not named has the address
                       it was made with.
                     default: {}
+                  - name: fencing
+                    type:
+                      - 'null'
+                      - type: record
+                        name: FencingSettings
+                        doc: How the power of each node is cut.
+                        fields:
+                          - name: patienceMs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'How long a node is silent before it loses its power, in milliseconds. Null: it follows the
+                              timing profile.'
+                            default: null
+                          - name: powerOnAfterMs
+                            type: long
+                            doc: How long after the fence the node is switched on again, in milliseconds; 0 if it stays off.
+                          - name: retest
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'When in each quarter the levels are tested again, such as "first sunday 03:00". Null: never.'
+                            default: null
+                          - name: nodes
+                            type:
+                              type: map
+                              values:
+                                type: array
+                                items:
+                                  type: record
+                                  name: FenceLevel
+                                  doc: One way to cut the power of a node.
+                                  fields:
+                                    - name: name
+                                      type: string
+                                      doc: Its name among the levels of that node.
+                                    - name: agent
+                                      type: string
+                                      doc: The fence agent, such as fence_ipmilan; never a path.
+                                    - name: options
+                                      type:
+                                        type: map
+                                        values: string
+                                      doc: Options of the agent, without secrets.
+                                    - name: secrets
+                                      type:
+                                        type: map
+                                        values: string
+                                      doc: By option of the agent, the name of a secret that each node keeps in security/fencing.
+                                    - name: outlets
+                                      type:
+                                        type: array
+                                        items: string
+                                      doc: Outlets that are each switched and read in a run of their own; empty if the device
+                                        has none.
+                                    - name: timeoutMs
+                                      type: long
+                                      doc: Time limit of one run of the agent, in milliseconds.
+                            doc: The levels of each node, in the order in which they are tried.
+                    doc: 'How the power of each node is cut. Null: nodes are fenced by silence only.'
+                    default: null
+                  - name: gap
+                    type:
+                      - 'null'
+                      - type: record
+                        name: MeasuredGap
+                        doc: How long the log of this cluster stood still when it lost the node with every role.
+                        fields:
+                          - name: losses
+                            type: int
+                            doc: How many such losses were rehearsed.
+                          - name: longestMs
+                            type: long
+                            doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000 at most.
+                    doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s are assumed.'
+                    default: null
               - type: record
                 name: RegisteredSchemas
                 doc: 'The schemas in force, under the key "schemas": of each subject the newest one named here is written.
@@ -2691,8 +2861,8 @@ components:
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
-      x-version: 3
-      x-derived-id: 1621654388
+      x-version: 4
+      x-derived-id: 1824470352
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3023,6 +3193,52 @@ components:
                               - string
                             doc: 'Id of the backup, or at least its first 4 digits. Null: the newest.'
                             default: null
+                      - type: record
+                        name: TestFencing
+                        doc: Moves the guests off the node, cuts its power by one level, sees it fall silent and switches
+                          it on again.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: level
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name of the level. Null: its first.'
+                            default: null
+                      - type: record
+                        name: CutPower
+                        doc: Has another node cut the power of this one. It stays off until RestorePower.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: withGuests
+                            type: boolean
+                            doc: True to cut it although guests may run there.
+                      - type: record
+                        name: RestorePower
+                        doc: Has another node switch this one on.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                      - type: record
+                        name: CheckFencing
+                        doc: Has every live node read the levels of this node now. It switches nothing.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                      - type: record
+                        name: TestWatchdog
+                        doc: Moves the guests of the node away, then has it stop feeding its watchdog device. The device must
+                          reset it in time.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
                     doc: What is asked.
                   - name: seen
                     type:
@@ -3870,13 +4086,14 @@ components:
     fence.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: fence.commands-value
-      x-version: 1
-      x-derived-id: 1197357506
+      x-version: 2
+      x-derived-id: 1851854701
       schema:
         type: record
         name: FenceCommandsValue
         namespace: dev.holdfast
-        doc: 'Orders to power a node off. Written by: the quorum service. Key: the node to be powered off.'
+        doc: 'Orders to power a node off or on, each to one incarnation of another node. Written by: the quorum service. Key:
+          the node to be powered off.'
         fields:
           - name: summary
             type: string
@@ -3885,7 +4102,7 @@ components:
             type:
               - type: record
                 name: FenceNode
-                doc: A node is to be powered off by a fence agent. Answered by a FenceReport that names the same incarnation.
+                doc: A node is to be powered off by a fence agent. Answered by a FenceReport that names the same order.
                 fields:
                   - name: node
                     type: string
@@ -3907,19 +4124,79 @@ components:
                   - name: reason
                     type: string
                     doc: Why, in words, for people.
+                  - name: order
+                    type: long
+                    doc: 'Number of the order: the sequence of its decision.'
+                    default: 0
+                  - name: by
+                    type: string
+                    doc: The node that runs the agents.
+                    default: ''
+                  - name: byIncarnation
+                    type:
+                      - 'null'
+                      - Incarnation
+                    doc: 'The incarnation of that node. Null: the record has no order.'
+                    default: null
+                  - name: lastOffset
+                    type: long
+                    doc: Offset of the newest heartbeat of the victim that was read.
+                    default: -1
+                  - name: levels
+                    type:
+                      type: array
+                      items: string
+                    doc: Names of the levels to use, in this order.
+                    default: []
+                  - name: purpose
+                    type:
+                      type: enum
+                      name: CutPurpose
+                      doc: 'Why the power of a node is cut. FAILURE: the node is silent. TEST: a level is tested. BY_HAND:
+                        a person asked for it.'
+                      symbols:
+                        - FAILURE
+                        - TEST
+                        - BY_HAND
+                    doc: Why the power is cut.
+                    default: FAILURE
+              - type: record
+                name: PowerOnNode
+                doc: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same order.
+                fields:
+                  - name: node
+                    type: string
+                    doc: The node whose power it is about.
+                  - name: order
+                    type: long
+                    doc: 'Number of the order: the sequence of its decision.'
+                  - name: by
+                    type: string
+                    doc: The node that runs the agents.
+                  - name: byIncarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: levels
+                    type:
+                      type: array
+                      items: string
+                    doc: Names of the levels to switch on.
+                  - name: reason
+                    type: string
+                    doc: Why, for people.
             doc: 'What is said: one of the records this topic carries.'
     fence.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: fence.reports-value
-      x-version: 2
-      x-derived-id: 1610111705
+      x-version: 3
+      x-derived-id: 1941388931
       schema:
         type: record
         name: FenceReportsValue
         namespace: dev.holdfast
-        doc: 'What became of alerts, and what fence agents said. This release asks no agent: every FenceReport is refused
-          as unasked and fences no node. Written by: the recovery service of the node that ran the fence agent or sent the
-          alert. Key: the node that was to be powered off, or to send an alert.'
+        doc: 'What became of alerts, and what fence agents said. A FenceReport counts only as the answer to the open order.
+          Written by: the recovery service of the node that ran the fence agent or sent the alert. Key: the node that was
+          to be powered off, or to send an alert.'
         fields:
           - name: summary
             type: string
@@ -3956,6 +4233,18 @@ components:
                   - name: detail
                     type: string
                     doc: What the agent said, for people.
+                  - name: order
+                    type: long
+                    doc: Number of the order that this answers; 0 for none, which changes nothing.
+                    default: 0
+                  - name: level
+                    type: string
+                    doc: The level that proved it; empty if none did.
+                    default: ''
+                  - name: tookMs
+                    type: long
+                    doc: From reading the order to this report, in milliseconds.
+                    default: 0
               - type: record
                 name: AlertReport
                 doc: What became of an AlertOrdered.
@@ -3983,6 +4272,76 @@ components:
                       type: long
                       logicalType: timestamp-millis
                     doc: The node's wall clock, for people.
+              - type: record
+                name: FenceCheck
+                doc: What a node read of a fence level. A node that reports on itself names its own BMC, as /dev/ipmi0 tells
+                  it.
+                fields:
+                  - name: node
+                    type: string
+                    doc: The node whose power it is about.
+                  - name: level
+                    type: string
+                    doc: Name of the level.
+                  - name: by
+                    type: string
+                    doc: The node that read it.
+                  - name: digest
+                    type: string
+                    doc: Digest of the settings of the level.
+                  - name: power
+                    type:
+                      type: enum
+                      name: Power
+                      doc: 'What a fence device says of the power of a machine. ON: it has power. OFF: it has none. UNKNOWN:
+                        the device did not say.'
+                      symbols:
+                        - ON
+                        - OFF
+                        - UNKNOWN
+                    doc: What the device said.
+                  - name: machine
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'The GUID that the BMC names, 32 hexadecimal digits. Null: it names none.'
+                    default: null
+                  - name: tookMs
+                    type: long
+                    doc: How long the reading took, in milliseconds.
+                  - name: detail
+                    type: string
+                    doc: What went wrong, without secrets; empty if nothing did.
+                  - name: at
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: The reader's wall clock, for people.
+                  - name: commandId
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Id of the command that asked for it. Null: none did.'
+                    default: null
+              - type: record
+                name: PowerOnReport
+                doc: What became of a PowerOnNode.
+                fields:
+                  - name: node
+                    type: string
+                    doc: The node whose power it is about.
+                  - name: order
+                    type: long
+                    doc: 'Number of the order: the sequence of its decision.'
+                  - name: by
+                    type: string
+                    doc: The node that runs the agents.
+                  - name: on
+                    type: boolean
+                    doc: True only if every level was read back as on.
+                  - name: detail
+                    type: string
+                    doc: What the agent said, without secrets.
             doc: 'What is said: one of the records this topic carries.'
     replica.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -4792,8 +5151,8 @@ components:
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 6
-      x-derived-id: 1818526223
+      x-version: 7
+      x-derived-id: 2132457815
       schema:
         type: record
         name: ClusterEventsValue
@@ -4838,7 +5197,10 @@ components:
                               guest''s specification. OPERATOR: a person asked for it. PROBE: the guest''s probe. TROUBLE:
                               what stays wrong needs a person, until it has been well for the settling time. ALERT: one live
                               node sends each message; another is named if it fails or does not report. BACKUP: a node that
-                              holds a replica and does not run the guest backs it up; backups are proven.'
+                              holds a replica and does not run the guest backs it up; backups are proven. POWER_FENCING: only
+                              the log orders a cut, by a tested level. ROLES: the leading roles leave the busiest node. WATCHDOG:
+                              a watchdog device must reset its machine in time. LOG_GAP: a longer gap of the log raises the
+                              lease of profile quick.'
                             symbols:
                               - R1_INCARNATION
                               - R6_SILENCE
@@ -4861,6 +5223,10 @@ components:
                               - TROUBLE
                               - ALERT
                               - BACKUP
+                              - POWER_FENCING
+                              - ROLES
+                              - WATCHDOG
+                              - LOG_GAP
                           doc: The rule by which it was decided.
                         - name: input
                           type:
@@ -5033,6 +5399,85 @@ components:
                                   doc: IPv4 address of each node whose address was changed, by node. A node that is not named
                                     has the address it was made with.
                                   default: {}
+                                - name: fencing
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: FencingSettings
+                                      doc: How the power of each node is cut.
+                                      fields:
+                                        - name: patienceMs
+                                          type:
+                                            - 'null'
+                                            - long
+                                          doc: 'How long a node is silent before it loses its power, in milliseconds. Null:
+                                            it follows the timing profile.'
+                                          default: null
+                                        - name: powerOnAfterMs
+                                          type: long
+                                          doc: How long after the fence the node is switched on again, in milliseconds; 0
+                                            if it stays off.
+                                        - name: retest
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'When in each quarter the levels are tested again, such as "first sunday 03:00".
+                                            Null: never.'
+                                          default: null
+                                        - name: nodes
+                                          type:
+                                            type: map
+                                            values:
+                                              type: array
+                                              items:
+                                                type: record
+                                                name: FenceLevel
+                                                doc: One way to cut the power of a node.
+                                                fields:
+                                                  - name: name
+                                                    type: string
+                                                    doc: Its name among the levels of that node.
+                                                  - name: agent
+                                                    type: string
+                                                    doc: The fence agent, such as fence_ipmilan; never a path.
+                                                  - name: options
+                                                    type:
+                                                      type: map
+                                                      values: string
+                                                    doc: Options of the agent, without secrets.
+                                                  - name: secrets
+                                                    type:
+                                                      type: map
+                                                      values: string
+                                                    doc: By option of the agent, the name of a secret that each node keeps
+                                                      in security/fencing.
+                                                  - name: outlets
+                                                    type:
+                                                      type: array
+                                                      items: string
+                                                    doc: Outlets that are each switched and read in a run of their own; empty
+                                                      if the device has none.
+                                                  - name: timeoutMs
+                                                    type: long
+                                                    doc: Time limit of one run of the agent, in milliseconds.
+                                          doc: The levels of each node, in the order in which they are tried.
+                                  doc: 'How the power of each node is cut. Null: nodes are fenced by silence only.'
+                                  default: null
+                                - name: gap
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: MeasuredGap
+                                      doc: How long the log of this cluster stood still when it lost the node with every role.
+                                      fields:
+                                        - name: losses
+                                          type: int
+                                          doc: How many such losses were rehearsed.
+                                        - name: longestMs
+                                          type: long
+                                          doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000 at most.
+                                  doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s are assumed.'
+                                  default: null
                             doc: The settings.
                       - type: record
                         name: SettingsRefused
@@ -5331,6 +5776,28 @@ components:
                                           doc: 'Its network interfaces, at most 64. Empty: they are not known.'
                                           default: []
                                   doc: 'What the node has for virtual machines, when that is news. Null: as it was said before.'
+                                  default: null
+                                - name: roles
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: NodeRoles
+                                      doc: The leading roles that a node holds, by its own word.
+                                      fields:
+                                        - name: controller
+                                          type: boolean
+                                          doc: Whether it is Kafka's active controller.
+                                        - name: leadsLog
+                                          type: boolean
+                                          doc: Whether its broker leads every topic of which it has a copy.
+                                        - name: decides
+                                          type: boolean
+                                          doc: Whether it runs the decision maker.
+                                        - name: inSync
+                                          type: boolean
+                                          doc: Whether its broker is in sync and its decision maker or standby has caught
+                                            up.
+                                  doc: 'The leading roles that a voter holds. Null: it is no voter, or does not know them.'
                                   default: null
                             doc: That first beat.
                           - name: offset
@@ -6895,7 +7362,8 @@ components:
                                       has no guard. POOL: a node''s pool is not fit. COPIES: copies on a live node are late.
                                       GUEST: a guest waits, is in error or does not answer. REPLICATION: a guest''s replication
                                       is paused or makes no snapshots. BACKUP: a guest''s backups are late, fail, are not
-                                      proven or can be deleted.'
+                                      proven or can be deleted. FENCING: a node has no usable fence level, or is not switched
+                                      on again.'
                                     symbols:
                                       - CLUSTER
                                       - NODE
@@ -6905,6 +7373,7 @@ components:
                                       - GUEST
                                       - REPLICATION
                                       - BACKUP
+                                      - FENCING
                                   doc: What is wrong.
                                 - name: name
                                   type: string
@@ -7405,13 +7874,412 @@ components:
                           - name: reason
                             type: string
                             doc: The kind of error.
+                      - type: record
+                        name: FenceNode
+                        doc: A node is to be powered off by a fence agent. Answered by a FenceReport that names the same order.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node to power off; equal to the record's key.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The life of the node that is suspected. A newer one must not be powered off for it.
+                          - name: reason
+                            type: string
+                            doc: Why, in words, for people.
+                          - name: order
+                            type: long
+                            doc: 'Number of the order: the sequence of its decision.'
+                            default: 0
+                          - name: by
+                            type: string
+                            doc: The node that runs the agents.
+                            default: ''
+                          - name: byIncarnation
+                            type:
+                              - 'null'
+                              - Incarnation
+                            doc: 'The incarnation of that node. Null: the record has no order.'
+                            default: null
+                          - name: lastOffset
+                            type: long
+                            doc: Offset of the newest heartbeat of the victim that was read.
+                            default: -1
+                          - name: levels
+                            type:
+                              type: array
+                              items: string
+                            doc: Names of the levels to use, in this order.
+                            default: []
+                          - name: purpose
+                            type:
+                              type: enum
+                              name: CutPurpose
+                              doc: 'Why the power of a node is cut. FAILURE: the node is silent. TEST: a level is tested.
+                                BY_HAND: a person asked for it.'
+                              symbols:
+                                - FAILURE
+                                - TEST
+                                - BY_HAND
+                            doc: Why the power is cut.
+                            default: FAILURE
+                      - type: record
+                        name: PowerOnNode
+                        doc: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same order.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: order
+                            type: long
+                            doc: 'Number of the order: the sequence of its decision.'
+                          - name: by
+                            type: string
+                            doc: The node that runs the agents.
+                          - name: byIncarnation
+                            type: Incarnation
+                            doc: The incarnation of that node.
+                          - name: levels
+                            type:
+                              type: array
+                              items: string
+                            doc: Names of the levels to switch on.
+                          - name: reason
+                            type: string
+                            doc: Why, for people.
+                      - type: record
+                        name: FenceCheckOrdered
+                        doc: Every live node is to read the levels of this node now. Answered by FenceChecks that name the
+                          command.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: commandId
+                            type: string
+                            doc: Id of the command that asked for it.
+                      - type: record
+                        name: FencingWithdrawn
+                        doc: An order to cut the power is void.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: order
+                            type: long
+                            doc: 'Number of the order: the sequence of its decision.'
+                          - name: reason
+                            type: string
+                            doc: Why.
+                          - name: answered
+                            type: boolean
+                            doc: True if the node that was asked has answered without a proof, and has ended its agents.
+                      - type: record
+                        name: PowerReadOff
+                        doc: 'The answer to the open order: the power was read back as off.'
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: order
+                            type: long
+                            doc: 'Number of the order: the sequence of its decision.'
+                          - name: by
+                            type: string
+                            doc: The node that runs the agents.
+                          - name: level
+                            type: string
+                            doc: The level that proved it.
+                          - name: tookMs
+                            type: long
+                            doc: From reading the order to the proof, in milliseconds.
+                      - type: record
+                        name: PowerRestored
+                        doc: The answer to a PowerOnNode.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: order
+                            type: long
+                            doc: 'Number of the order: the sequence of its decision.'
+                          - name: by
+                            type: string
+                            doc: The node that runs the agents.
+                          - name: on
+                            type: boolean
+                            doc: Whether the power was read back as on.
+                          - name: detail
+                            type: string
+                            doc: What the agent said.
+                      - type: record
+                        name: FenceLevelJudged
+                        doc: A level is tested, or not any more (F10).
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: level
+                            type: string
+                            doc: Name of the level.
+                          - name: digest
+                            type: string
+                            doc: Digest of its settings.
+                          - name: proof
+                            type:
+                              type: enum
+                              name: LevelProof
+                              doc: 'How it is known that a level cuts the power of its node (F10). NONE: it is not known,
+                                and the level is not used. OWN_BMC: the machine named this BMC as its own. TEST: a test cut
+                                the power by this level, and the node fell silent.'
+                              symbols:
+                                - NONE
+                                - OWN_BMC
+                                - TEST
+                            doc: How it is known to cut this node.
+                          - name: reason
+                            type: string
+                            doc: Why.
+                          - name: needsTest
+                            type: boolean
+                            doc: True if only a test makes it trusted again.
+                      - type: record
+                        name: FenceTestBegun
+                        doc: 'A level is tested: the guests leave the node, then its power is cut.'
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: commandId
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: level
+                            type: string
+                            doc: Name of the level.
+                          - name: at
+                            type:
+                              type: long
+                              logicalType: timestamp-millis
+                            doc: The wall clock of that command.
+                      - type: record
+                        name: FenceTestEnded
+                        doc: The test of a level is over.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: commandId
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: level
+                            type: string
+                            doc: Name of the level.
+                          - name: passed
+                            type: boolean
+                            doc: Whether the node, and only it, lost its power.
+                          - name: result
+                            type: string
+                            doc: What was seen, and what to do next.
+                      - type: record
+                        name: FenceTestAdvanced
+                        doc: The test of a level has reached its next stage.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: commandId
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: stage
+                            type:
+                              type: enum
+                              name: FenceTestStage
+                              doc: 'How far the test of a level has come. MOVING: the guests leave the node. CUTTING: another
+                                node cuts the power. WATCHING: the power was read as off, and the node must fall silent. SWITCHING_ON:
+                                the power is switched on again. REJOINING: the power is on, and the node must join from a
+                                new boot.'
+                              symbols:
+                                - MOVING
+                                - CUTTING
+                                - WATCHING
+                                - SWITCHING_ON
+                                - REJOINING
+                            doc: The stage that begins.
+                          - name: news
+                            type: string
+                            doc: What was seen, for people.
+                          - name: failed
+                            type: boolean
+                            doc: True if that is why the test fails, once the power is on again.
+                      - type: record
+                        name: FenceLevelStale
+                        doc: No node has read the power as on for 24 hours. The level is not used until one does (F10).
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: level
+                            type: string
+                            doc: Name of the level.
+                      - type: record
+                        name: PowerOnWanted
+                        doc: The node is to be switched on as soon as no agent can cut it any more (F11).
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: levels
+                            type:
+                              type: array
+                              items: string
+                            doc: Names of the levels to switch on.
+                          - name: reason
+                            type: string
+                            doc: Why.
+                      - type: record
+                        name: PowerLeftOff
+                        doc: The node is not switched on again until a person asks for it.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node whose power it is about.
+                          - name: reason
+                            type: string
+                            doc: Why.
+                      - type: record
+                        name: MoveRoles
+                        doc: The node is to hand a leading role over.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node that holds it.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: Its incarnation.
+                          - name: role
+                            type:
+                              type: enum
+                              name: LeadingRole
+                              doc: 'A role that a decision can move. CONTROLLER: Kafka''s active controller, which the log
+                                leaders follow. DECISION_MAKER: the active task of the quorum service.'
+                              symbols:
+                                - CONTROLLER
+                                - DECISION_MAKER
+                            doc: Which role.
+                          - name: to
+                            type: string
+                            doc: The node that is to hold it.
+                          - name: reason
+                            type: string
+                            doc: Why.
+                      - type: record
+                        name: RolesMoveEnded
+                        doc: A move of a leading role is over.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node that held it.
+                          - name: moved
+                            type: boolean
+                            doc: Whether the move reached its aim.
+                          - name: result
+                            type: string
+                            doc: Where the role is, or why it did not move.
+                      - type: record
+                        name: WatchdogTestBegun
+                        doc: 'A step of the test of a watchdog device begins: guests move away, or the node stops feeding
+                          the device.'
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node that is tested.
+                          - name: trial
+                            type:
+                              type: record
+                              name: WatchdogTrial
+                              doc: A test of a watchdog device that is under way.
+                              fields:
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: device
+                                  type: string
+                                  doc: The device, as heartbeats name it in guardKind.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The incarnation that is tested.
+                                - name: ownsMaintenance
+                                  type: boolean
+                                  doc: Whether the test began the maintenance of the node, and so will end it.
+                                - name: ordered
+                                  type: boolean
+                                  doc: Whether the node is to stop feeding; before that its guests move away.
+                                - name: sinceNs
+                                  type: long
+                                  doc: Log time at which this step began. In nanoseconds.
+                                - name: unfed
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: UnfedBeats
+                                      doc: The heartbeats that a node sent while it did not feed its watchdog device.
+                                      fields:
+                                        - name: firstNs
+                                          type: long
+                                          doc: Reading of the node's clock at the first of them. In nanoseconds.
+                                        - name: lastNs
+                                          type: long
+                                          doc: Reading of the node's clock at the last of them. In nanoseconds.
+                                        - name: wdMs
+                                          type: long
+                                          doc: The watchdog timeout that the first of them named. In milliseconds.
+                                  doc: 'What was heard since the node stopped feeding. Null: it has not stopped yet.'
+                                  default: null
+                            doc: The test, at that step.
+                      - type: record
+                        name: WatchdogJudged
+                        doc: The test of a watchdog device is over.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: The node that was tested.
+                          - name: commandId
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: verdict
+                            type:
+                              - 'null'
+                              - type: record
+                                name: WatchdogVerdict
+                                doc: What the test of a watchdog device showed.
+                                fields:
+                                  - name: device
+                                    type: string
+                                    doc: The device, as heartbeats name it in guardKind.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: The incarnation that was tested, which tells the machine.
+                                  - name: passed
+                                    type: boolean
+                                    doc: Whether the machine was reset in time.
+                                  - name: result
+                                    type: string
+                                    doc: What was seen, for people.
+                            doc: 'What it showed. Null: it showed nothing.'
+                            default: null
+                          - name: abandoned
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why it showed nothing. Null: there is a verdict.'
+                            default: null
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 6
-      x-derived-id: 1521141906
+      x-version: 7
+      x-derived-id: 1920951192
       schema:
         type: record
         name: ClusterStateValue
@@ -7541,6 +8409,84 @@ components:
                             doc: IPv4 address of each node whose address was changed, by node. A node that is not named has
                               the address it was made with.
                             default: {}
+                          - name: fencing
+                            type:
+                              - 'null'
+                              - type: record
+                                name: FencingSettings
+                                doc: How the power of each node is cut.
+                                fields:
+                                  - name: patienceMs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'How long a node is silent before it loses its power, in milliseconds. Null: it follows
+                                      the timing profile.'
+                                    default: null
+                                  - name: powerOnAfterMs
+                                    type: long
+                                    doc: How long after the fence the node is switched on again, in milliseconds; 0 if it
+                                      stays off.
+                                  - name: retest
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'When in each quarter the levels are tested again, such as "first sunday 03:00".
+                                      Null: never.'
+                                    default: null
+                                  - name: nodes
+                                    type:
+                                      type: map
+                                      values:
+                                        type: array
+                                        items:
+                                          type: record
+                                          name: FenceLevel
+                                          doc: One way to cut the power of a node.
+                                          fields:
+                                            - name: name
+                                              type: string
+                                              doc: Its name among the levels of that node.
+                                            - name: agent
+                                              type: string
+                                              doc: The fence agent, such as fence_ipmilan; never a path.
+                                            - name: options
+                                              type:
+                                                type: map
+                                                values: string
+                                              doc: Options of the agent, without secrets.
+                                            - name: secrets
+                                              type:
+                                                type: map
+                                                values: string
+                                              doc: By option of the agent, the name of a secret that each node keeps in security/fencing.
+                                            - name: outlets
+                                              type:
+                                                type: array
+                                                items: string
+                                              doc: Outlets that are each switched and read in a run of their own; empty if
+                                                the device has none.
+                                            - name: timeoutMs
+                                              type: long
+                                              doc: Time limit of one run of the agent, in milliseconds.
+                                    doc: The levels of each node, in the order in which they are tried.
+                            doc: 'How the power of each node is cut. Null: nodes are fenced by silence only.'
+                            default: null
+                          - name: gap
+                            type:
+                              - 'null'
+                              - type: record
+                                name: MeasuredGap
+                                doc: How long the log of this cluster stood still when it lost the node with every role.
+                                fields:
+                                  - name: losses
+                                    type: int
+                                    doc: How many such losses were rehearsed.
+                                  - name: longestMs
+                                    type: long
+                                    doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000 at most.
+                            doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s are assumed.'
+                            default: null
                     doc: 'The settings in force. Null: none were read yet.'
                     default: null
                   - name: suspended
@@ -7741,7 +8687,8 @@ components:
                                               copies. GUARD: a node has no guard. POOL: a node''s pool is not fit. COPIES:
                                               copies on a live node are late. GUEST: a guest waits, is in error or does not
                                               answer. REPLICATION: a guest''s replication is paused or makes no snapshots.
-                                              BACKUP: a guest''s backups are late, fail, are not proven or can be deleted.'
+                                              BACKUP: a guest''s backups are late, fail, are not proven or can be deleted.
+                                              FENCING: a node has no usable fence level, or is not switched on again.'
                                             symbols:
                                               - CLUSTER
                                               - NODE
@@ -7751,6 +8698,7 @@ components:
                                               - GUEST
                                               - REPLICATION
                                               - BACKUP
+                                              - FENCING
                                           doc: What is wrong.
                                         - name: name
                                           type: string
@@ -8242,6 +9190,509 @@ components:
                             doc: 'Its network interfaces, at most 64. Empty: they are not known.'
                             default: []
                     doc: 'What it has for virtual machines, as its beats said last. Null: not known.'
+                    default: null
+                  - name: fencing
+                    type:
+                      - 'null'
+                      - type: record
+                        name: NodeFencing
+                        doc: What the log knows about the power of a node.
+                        fields:
+                          - name: cut
+                            type:
+                              - 'null'
+                              - type: record
+                                name: CutOrder
+                                doc: An order to cut the power of a node (F2).
+                                fields:
+                                  - name: number
+                                    type: long
+                                    doc: Sequence of the decision that gave it.
+                                  - name: purpose
+                                    type:
+                                      type: enum
+                                      name: CutPurpose
+                                      doc: 'Why the power of a node is cut. FAILURE: the node is silent. TEST: a level is
+                                        tested. BY_HAND: a person asked for it.'
+                                      symbols:
+                                        - FAILURE
+                                        - TEST
+                                        - BY_HAND
+                                    doc: Why it was given.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: The incarnation that is to lose its power.
+                                  - name: by
+                                    type: string
+                                    doc: The node that runs the agents.
+                                  - name: byIncarnation
+                                    type: Incarnation
+                                    doc: The incarnation of that node.
+                                  - name: levels
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Names of the levels to use.
+                                  - name: orderedAtNs
+                                    type: long
+                                    doc: Log time at which it was given, in nanoseconds.
+                                  - name: lastOffset
+                                    type: long
+                                    doc: Offset of the newest heartbeat of the victim at that time.
+                            doc: 'The open order. Null: there is none.'
+                            default: null
+                          - name: levels
+                            type:
+                              type: map
+                              values:
+                                type: record
+                                name: LevelState
+                                doc: What is known of one level of a node (F10).
+                                fields:
+                                  - name: digest
+                                    type: string
+                                    doc: Digest of the settings for which this holds.
+                                  - name: proof
+                                    type:
+                                      type: enum
+                                      name: LevelProof
+                                      doc: 'How it is known that a level cuts the power of its node (F10). NONE: it is not
+                                        known, and the level is not used. OWN_BMC: the machine named this BMC as its own.
+                                        TEST: a test cut the power by this level, and the node fell silent.'
+                                      symbols:
+                                        - NONE
+                                        - OWN_BMC
+                                        - TEST
+                                    doc: How it is known to cut this node.
+                                  - name: reason
+                                    type: string
+                                    doc: Why it is tested, or why not.
+                                  - name: needsTest
+                                    type: boolean
+                                    doc: True if it was seen to be wrong, so that only a test makes it trusted again.
+                                  - name: readings
+                                    type:
+                                      type: map
+                                      values:
+                                        type: record
+                                        name: LevelReading
+                                        doc: What one node last read of a level.
+                                        fields:
+                                          - name: power
+                                            type:
+                                              type: enum
+                                              name: Power
+                                              doc: 'What a fence device says of the power of a machine. ON: it has power.
+                                                OFF: it has none. UNKNOWN: the device did not say.'
+                                              symbols:
+                                                - ON
+                                                - OFF
+                                                - UNKNOWN
+                                            doc: What the device said.
+                                          - name: machine
+                                            type:
+                                              - 'null'
+                                              - string
+                                            doc: 'The GUID that the BMC names. Null: it names none.'
+                                            default: null
+                                          - name: tookMs
+                                            type: long
+                                            doc: How long the reading took, in milliseconds.
+                                          - name: detail
+                                            type: string
+                                            doc: What went wrong, without secrets; empty if nothing did.
+                                          - name: at
+                                            type:
+                                              type: long
+                                              logicalType: timestamp-millis
+                                            doc: The reader's wall clock, for people.
+                                          - name: loggedAtNs
+                                            type: long
+                                            doc: Log time at which it was filed, in nanoseconds.
+                                    doc: The newest reading, by the node that made it; the node's own names its BMC.
+                                  - name: lastOn
+                                    type:
+                                      - 'null'
+                                      - LevelReading
+                                    doc: 'The newest reading of "on" while the node was live. Null: there was none.'
+                                    default: null
+                                  - name: fresh
+                                    type: boolean
+                                    doc: True if that reading is at most 24 hours of log time old.
+                                  - name: offAtNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Log time of a reading of "off" that is not judged yet, in nanoseconds. Null: there
+                                      is none.'
+                                    default: null
+                                  - name: testedAt
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'Wall clock of the command of the last test that passed. Null: none did.'
+                                    default: null
+                                  - name: triedAt
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'Wall clock of the command of the last test that began. Null: none did.'
+                                    default: null
+                            doc: Its levels, by name.
+                          - name: test
+                            type:
+                              - 'null'
+                              - type: record
+                                name: FenceTest
+                                doc: A test of a level that is under way.
+                                fields:
+                                  - name: commandId
+                                    type: string
+                                    doc: Id of the command that asked for it.
+                                  - name: level
+                                    type: string
+                                    doc: Name of the level.
+                                  - name: at
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: The wall clock of that command.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: The incarnation that is to lose its power.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: FenceTestStage
+                                      doc: 'How far the test of a level has come. MOVING: the guests leave the node. CUTTING:
+                                        another node cuts the power. WATCHING: the power was read as off, and the node must
+                                        fall silent. SWITCHING_ON: the power is switched on again. REJOINING: the power is
+                                        on, and the node must join from a new boot.'
+                                      symbols:
+                                        - MOVING
+                                        - CUTTING
+                                        - WATCHING
+                                        - SWITCHING_ON
+                                        - REJOINING
+                                    doc: How far it has come.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time at which that stage began, in nanoseconds.
+                                  - name: failure
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Why it has failed, while the power is switched on again. Null: it has not.'
+                                    default: null
+                            doc: 'The test under way. Null: there is none.'
+                            default: null
+                          - name: off
+                            type:
+                              - 'null'
+                              - type: record
+                                name: PowerCut
+                                doc: The power of a node may be off, because a cut was ordered. Kept until it is switched
+                                  on again.
+                                fields:
+                                  - name: purpose
+                                    type: CutPurpose
+                                    doc: Why it was cut.
+                                  - name: levels
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Names of all levels that may have switched it off.
+                                  - name: orders
+                                    type:
+                                      type: array
+                                      items: CutOrder
+                                    doc: The closed orders of the newest attempt, oldest first.
+                                  - name: quietAtNs
+                                    type: long
+                                    doc: Log time from which no agent of a closed order can switch anything, in nanoseconds.
+                                  - name: proof
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Who read the power as off, and how. Null: nobody did.'
+                                    default: null
+                                  - name: provenBy
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Name of the level that read it as off. Null: none did.'
+                                    default: null
+                                  - name: provenAtOffset
+                                    type: long
+                                    doc: Newest offset of the heartbeat log at that proof; -1 without one.
+                                  - name: fencedAtNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Log time at which the node was fenced, in nanoseconds. Null: it is not.'
+                                    default: null
+                                  - name: wanted
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Why it is switched on as soon as no agent can cut it. Null: it is not.'
+                                    default: null
+                                  - name: ons
+                                    type:
+                                      type: array
+                                      items:
+                                        type: record
+                                        name: PowerOnOrder
+                                        doc: An order to switch a node on (F11).
+                                        fields:
+                                          - name: number
+                                            type: long
+                                            doc: Sequence of the decision that gave it.
+                                          - name: by
+                                            type: string
+                                            doc: The node that runs the agents.
+                                          - name: byIncarnation
+                                            type: Incarnation
+                                            doc: The incarnation of that node.
+                                          - name: orderedAtNs
+                                            type: long
+                                            doc: Log time at which it was given, in nanoseconds.
+                                          - name: open
+                                            type: boolean
+                                            doc: True until it has failed.
+                                    doc: The orders to switch it on, oldest first.
+                                  - name: leftOff
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Why it stays off until a person switches it on. Null: it does not.'
+                                    default: null
+                            doc: 'Why its power may be off. Null: no order can have switched it off.'
+                            default: null
+                          - name: restoredAtNs
+                            type:
+                              type: array
+                              items: long
+                            doc: Log times, in nanoseconds, of the last two times that it was switched on after a fence.
+                          - name: bootedAtNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'Log time at which it last joined from another boot, in nanoseconds. Null: it has not.'
+                            default: null
+                    doc: 'What is known about its power. Null: power fencing was never set for it.'
+                    default: null
+                  - name: roles
+                    type:
+                      - 'null'
+                      - type: record
+                        name: RoleState
+                        doc: What the log knows about the leading roles of a voter.
+                        fields:
+                          - name: held
+                            type:
+                              type: record
+                              name: NodeRoles
+                              doc: The leading roles that a node holds, by its own word.
+                              fields:
+                                - name: controller
+                                  type: boolean
+                                  doc: Whether it is Kafka's active controller.
+                                - name: leadsLog
+                                  type: boolean
+                                  doc: Whether its broker leads every topic of which it has a copy.
+                                - name: decides
+                                  type: boolean
+                                  doc: Whether it runs the decision maker.
+                                - name: inSync
+                                  type: boolean
+                                  doc: Whether its broker is in sync and its decision maker or standby has caught up.
+                            doc: As its last heartbeat said.
+                          - name: controllerSinceNs
+                            type: long
+                            doc: Log time since which it is the controller, or is not, in nanoseconds.
+                          - name: settled
+                            type: boolean
+                            doc: Whether it has been the controller for 10 minutes. Guests then go to other nodes first.
+                          - name: calmSinceNs
+                            type: long
+                            doc: Log time since which it is live and open to guests, with the same roles and number of guests,
+                              in nanoseconds.
+                          - name: move
+                            type:
+                              - 'null'
+                              - type: record
+                                name: RoleMove
+                                doc: A move of one role that is ordered and not over.
+                                fields:
+                                  - name: role
+                                    type:
+                                      type: enum
+                                      name: LeadingRole
+                                      doc: 'A role that a decision can move. CONTROLLER: Kafka''s active controller, which
+                                        the log leaders follow. DECISION_MAKER: the active task of the quorum service.'
+                                      symbols:
+                                        - CONTROLLER
+                                        - DECISION_MAKER
+                                    doc: Which role.
+                                  - name: to
+                                    type: string
+                                    doc: The node that is to hold it.
+                                  - name: begunNs
+                                    type: long
+                                    doc: Log time of the order, in nanoseconds.
+                            doc: 'The move of a role away from it. Null: none is open.'
+                            default: null
+                          - name: rest
+                            type:
+                              type: record
+                              name: RoleRest
+                              doc: The pause after a move of a role.
+                              fields:
+                                - name: untilNs
+                                  type: long
+                                  doc: Log time before which no move begins, in nanoseconds.
+                                - name: misses
+                                  type: int
+                                  doc: Moves in a row that missed their aim; each doubles the pause.
+                            doc: The pause after the cluster's last move.
+                          - name: gaps
+                            type:
+                              type: record
+                              name: GapState
+                              doc: What the gaps of the log are measured with, for one voter.
+                              fields:
+                                - name: ackedSeq
+                                  type: long
+                                  doc: The newest own heartbeat that it quoted as acknowledged.
+                                - name: ackedAtNs
+                                  type: long
+                                  doc: Its clock at the first heartbeat that quoted it, in nanoseconds.
+                                - name: waitedNs
+                                  type: long
+                                  doc: The longest that another voter got no acknowledgement since this one's last heartbeat,
+                                    in nanoseconds.
+                                - name: spoiled
+                                  type: boolean
+                                  doc: Whether another voter was lost as well since then.
+                                - name: announcedUntilNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'Log time until which its loss is a rehearsal, in nanoseconds. Null: none is announced.'
+                                  default: null
+                                - name: losses
+                                  type:
+                                    type: array
+                                    items:
+                                      type: record
+                                      name: VoterLoss
+                                      doc: A voter fell silent and was fenced, while the other voters went on.
+                                      fields:
+                                        - name: node
+                                          type: string
+                                          doc: The voter.
+                                        - name: offset
+                                          type: long
+                                          doc: Offset of its last heartbeat.
+                                        - name: gapMs
+                                          type: long
+                                          doc: The longest time that another voter got no acknowledgement, in milliseconds.
+                                        - name: rehearsed
+                                          type: boolean
+                                          doc: Whether the loss was announced as a rehearsal, and the node held every role.
+                                  doc: 'Its own losses, oldest first: at most 10 rehearsed ones, and as many others.'
+                            doc: How long the log stood still when it lost this node.
+                    doc: 'Its leading roles. Null: its heartbeats never named them.'
+                    default: null
+                  - name: watchdog
+                    type:
+                      - 'null'
+                      - type: record
+                        name: WatchdogState
+                        doc: What the log knows about the watchdog device of a node.
+                        fields:
+                          - name: verdict
+                            type:
+                              - 'null'
+                              - type: record
+                                name: WatchdogVerdict
+                                doc: What the test of a watchdog device showed.
+                                fields:
+                                  - name: device
+                                    type: string
+                                    doc: The device, as heartbeats name it in guardKind.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: The incarnation that was tested, which tells the machine.
+                                  - name: passed
+                                    type: boolean
+                                    doc: Whether the machine was reset in time.
+                                  - name: result
+                                    type: string
+                                    doc: What was seen, for people.
+                            doc: 'Result of the last test that had one. Null: none had.'
+                            default: null
+                          - name: trial
+                            type:
+                              - 'null'
+                              - type: record
+                                name: WatchdogTrial
+                                doc: A test of a watchdog device that is under way.
+                                fields:
+                                  - name: commandId
+                                    type: string
+                                    doc: Id of the command that asked for it.
+                                  - name: device
+                                    type: string
+                                    doc: The device, as heartbeats name it in guardKind.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: The incarnation that is tested.
+                                  - name: ownsMaintenance
+                                    type: boolean
+                                    doc: Whether the test began the maintenance of the node, and so will end it.
+                                  - name: ordered
+                                    type: boolean
+                                    doc: Whether the node is to stop feeding; before that its guests move away.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time at which this step began. In nanoseconds.
+                                  - name: unfed
+                                    type:
+                                      - 'null'
+                                      - type: record
+                                        name: UnfedBeats
+                                        doc: The heartbeats that a node sent while it did not feed its watchdog device.
+                                        fields:
+                                          - name: firstNs
+                                            type: long
+                                            doc: Reading of the node's clock at the first of them. In nanoseconds.
+                                          - name: lastNs
+                                            type: long
+                                            doc: Reading of the node's clock at the last of them. In nanoseconds.
+                                          - name: wdMs
+                                            type: long
+                                            doc: The watchdog timeout that the first of them named. In milliseconds.
+                                    doc: 'What was heard since the node stopped feeding. Null: it has not stopped yet.'
+                                    default: null
+                            doc: 'The test that is under way. Null: none is.'
+                            default: null
+                          - name: ended
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Id of the command whose test ended last. Null: none has.'
+                            default: null
+                          - name: abandoned
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why that test ended without a verdict. Null: it had one.'
+                            default: null
+                    doc: 'Tests of its watchdog device. Null: there was none.'
                     default: null
               - type: record
                 name: GuestState
@@ -9699,8 +11150,8 @@ components:
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 6
-      x-derived-id: 1248039334
+      x-version: 7
+      x-derived-id: 1650015550
       schema:
         type: record
         name: AuditJournalValue
@@ -9807,7 +11258,10 @@ components:
                                     OPERATOR: a person asked for it. PROBE: the guest''s probe. TROUBLE: what stays wrong
                                     needs a person, until it has been well for the settling time. ALERT: one live node sends
                                     each message; another is named if it fails or does not report. BACKUP: a node that holds
-                                    a replica and does not run the guest backs it up; backups are proven.'
+                                    a replica and does not run the guest backs it up; backups are proven. POWER_FENCING: only
+                                    the log orders a cut, by a tested level. ROLES: the leading roles leave the busiest node.
+                                    WATCHDOG: a watchdog device must reset its machine in time. LOG_GAP: a longer gap of the
+                                    log raises the lease of profile quick.'
                                   symbols:
                                     - R1_INCARNATION
                                     - R6_SILENCE
@@ -9830,6 +11284,10 @@ components:
                                     - TROUBLE
                                     - ALERT
                                     - BACKUP
+                                    - POWER_FENCING
+                                    - ROLES
+                                    - WATCHDOG
+                                    - LOG_GAP
                                 doc: The rule by which it was decided.
                               - name: input
                                 type: Position
@@ -9996,6 +11454,88 @@ components:
                                         doc: IPv4 address of each node whose address was changed, by node. A node that is
                                           not named has the address it was made with.
                                         default: {}
+                                      - name: fencing
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: FencingSettings
+                                            doc: How the power of each node is cut.
+                                            fields:
+                                              - name: patienceMs
+                                                type:
+                                                  - 'null'
+                                                  - long
+                                                doc: 'How long a node is silent before it loses its power, in milliseconds.
+                                                  Null: it follows the timing profile.'
+                                                default: null
+                                              - name: powerOnAfterMs
+                                                type: long
+                                                doc: How long after the fence the node is switched on again, in milliseconds;
+                                                  0 if it stays off.
+                                              - name: retest
+                                                type:
+                                                  - 'null'
+                                                  - string
+                                                doc: 'When in each quarter the levels are tested again, such as "first sunday
+                                                  03:00". Null: never.'
+                                                default: null
+                                              - name: nodes
+                                                type:
+                                                  type: map
+                                                  values:
+                                                    type: array
+                                                    items:
+                                                      type: record
+                                                      name: FenceLevel
+                                                      doc: One way to cut the power of a node.
+                                                      fields:
+                                                        - name: name
+                                                          type: string
+                                                          doc: Its name among the levels of that node.
+                                                        - name: agent
+                                                          type: string
+                                                          doc: The fence agent, such as fence_ipmilan; never a path.
+                                                        - name: options
+                                                          type:
+                                                            type: map
+                                                            values: string
+                                                          doc: Options of the agent, without secrets.
+                                                        - name: secrets
+                                                          type:
+                                                            type: map
+                                                            values: string
+                                                          doc: By option of the agent, the name of a secret that each node
+                                                            keeps in security/fencing.
+                                                        - name: outlets
+                                                          type:
+                                                            type: array
+                                                            items: string
+                                                          doc: Outlets that are each switched and read in a run of their own;
+                                                            empty if the device has none.
+                                                        - name: timeoutMs
+                                                          type: long
+                                                          doc: Time limit of one run of the agent, in milliseconds.
+                                                doc: The levels of each node, in the order in which they are tried.
+                                        doc: 'How the power of each node is cut. Null: nodes are fenced by silence only.'
+                                        default: null
+                                      - name: gap
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: MeasuredGap
+                                            doc: How long the log of this cluster stood still when it lost the node with every
+                                              role.
+                                            fields:
+                                              - name: losses
+                                                type: int
+                                                doc: How many such losses were rehearsed.
+                                              - name: longestMs
+                                                type: long
+                                                doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000
+                                                  at most.
+                                        doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s
+                                          are assumed.'
+                                        default: null
                                   doc: The settings.
                             - type: record
                               name: SettingsRefused
@@ -10300,6 +11840,29 @@ components:
                                                 default: []
                                         doc: 'What the node has for virtual machines, when that is news. Null: as it was said
                                           before.'
+                                        default: null
+                                      - name: roles
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: NodeRoles
+                                            doc: The leading roles that a node holds, by its own word.
+                                            fields:
+                                              - name: controller
+                                                type: boolean
+                                                doc: Whether it is Kafka's active controller.
+                                              - name: leadsLog
+                                                type: boolean
+                                                doc: Whether its broker leads every topic of which it has a copy.
+                                              - name: decides
+                                                type: boolean
+                                                doc: Whether it runs the decision maker.
+                                              - name: inSync
+                                                type: boolean
+                                                doc: Whether its broker is in sync and its decision maker or standby has caught
+                                                  up.
+                                        doc: 'The leading roles that a voter holds. Null: it is no voter, or does not know
+                                          them.'
                                         default: null
                                   doc: That first beat.
                                 - name: offset
@@ -11880,7 +13443,8 @@ components:
                                             GUARD: a node has no guard. POOL: a node''s pool is not fit. COPIES: copies on
                                             a live node are late. GUEST: a guest waits, is in error or does not answer. REPLICATION:
                                             a guest''s replication is paused or makes no snapshots. BACKUP: a guest''s backups
-                                            are late, fail, are not proven or can be deleted.'
+                                            are late, fail, are not proven or can be deleted. FENCING: a node has no usable
+                                            fence level, or is not switched on again.'
                                           symbols:
                                             - CLUSTER
                                             - NODE
@@ -11890,6 +13454,7 @@ components:
                                             - GUEST
                                             - REPLICATION
                                             - BACKUP
+                                            - FENCING
                                         doc: What is wrong.
                                       - name: name
                                         type: string
@@ -12395,6 +13960,407 @@ components:
                                 - name: reason
                                   type: string
                                   doc: The kind of error.
+                            - type: record
+                              name: FenceNode
+                              doc: A node is to be powered off by a fence agent. Answered by a FenceReport that names the
+                                same order.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: Name of the node to power off; equal to the record's key.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The life of the node that is suspected. A newer one must not be powered off for it.
+                                - name: reason
+                                  type: string
+                                  doc: Why, in words, for people.
+                                - name: order
+                                  type: long
+                                  doc: 'Number of the order: the sequence of its decision.'
+                                  default: 0
+                                - name: by
+                                  type: string
+                                  doc: The node that runs the agents.
+                                  default: ''
+                                - name: byIncarnation
+                                  type:
+                                    - 'null'
+                                    - Incarnation
+                                  doc: 'The incarnation of that node. Null: the record has no order.'
+                                  default: null
+                                - name: lastOffset
+                                  type: long
+                                  doc: Offset of the newest heartbeat of the victim that was read.
+                                  default: -1
+                                - name: levels
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: Names of the levels to use, in this order.
+                                  default: []
+                                - name: purpose
+                                  type:
+                                    type: enum
+                                    name: CutPurpose
+                                    doc: 'Why the power of a node is cut. FAILURE: the node is silent. TEST: a level is tested.
+                                      BY_HAND: a person asked for it.'
+                                    symbols:
+                                      - FAILURE
+                                      - TEST
+                                      - BY_HAND
+                                  doc: Why the power is cut.
+                                  default: FAILURE
+                            - type: record
+                              name: PowerOnNode
+                              doc: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same
+                                order.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: order
+                                  type: long
+                                  doc: 'Number of the order: the sequence of its decision.'
+                                - name: by
+                                  type: string
+                                  doc: The node that runs the agents.
+                                - name: byIncarnation
+                                  type: Incarnation
+                                  doc: The incarnation of that node.
+                                - name: levels
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: Names of the levels to switch on.
+                                - name: reason
+                                  type: string
+                                  doc: Why, for people.
+                            - type: record
+                              name: FenceCheckOrdered
+                              doc: Every live node is to read the levels of this node now. Answered by FenceChecks that name
+                                the command.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                            - type: record
+                              name: FencingWithdrawn
+                              doc: An order to cut the power is void.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: order
+                                  type: long
+                                  doc: 'Number of the order: the sequence of its decision.'
+                                - name: reason
+                                  type: string
+                                  doc: Why.
+                                - name: answered
+                                  type: boolean
+                                  doc: True if the node that was asked has answered without a proof, and has ended its agents.
+                            - type: record
+                              name: PowerReadOff
+                              doc: 'The answer to the open order: the power was read back as off.'
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: order
+                                  type: long
+                                  doc: 'Number of the order: the sequence of its decision.'
+                                - name: by
+                                  type: string
+                                  doc: The node that runs the agents.
+                                - name: level
+                                  type: string
+                                  doc: The level that proved it.
+                                - name: tookMs
+                                  type: long
+                                  doc: From reading the order to the proof, in milliseconds.
+                            - type: record
+                              name: PowerRestored
+                              doc: The answer to a PowerOnNode.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: order
+                                  type: long
+                                  doc: 'Number of the order: the sequence of its decision.'
+                                - name: by
+                                  type: string
+                                  doc: The node that runs the agents.
+                                - name: on
+                                  type: boolean
+                                  doc: Whether the power was read back as on.
+                                - name: detail
+                                  type: string
+                                  doc: What the agent said.
+                            - type: record
+                              name: FenceLevelJudged
+                              doc: A level is tested, or not any more (F10).
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: level
+                                  type: string
+                                  doc: Name of the level.
+                                - name: digest
+                                  type: string
+                                  doc: Digest of its settings.
+                                - name: proof
+                                  type:
+                                    type: enum
+                                    name: LevelProof
+                                    doc: 'How it is known that a level cuts the power of its node (F10). NONE: it is not known,
+                                      and the level is not used. OWN_BMC: the machine named this BMC as its own. TEST: a test
+                                      cut the power by this level, and the node fell silent.'
+                                    symbols:
+                                      - NONE
+                                      - OWN_BMC
+                                      - TEST
+                                  doc: How it is known to cut this node.
+                                - name: reason
+                                  type: string
+                                  doc: Why.
+                                - name: needsTest
+                                  type: boolean
+                                  doc: True if only a test makes it trusted again.
+                            - type: record
+                              name: FenceTestBegun
+                              doc: 'A level is tested: the guests leave the node, then its power is cut.'
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: level
+                                  type: string
+                                  doc: Name of the level.
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: The wall clock of that command.
+                            - type: record
+                              name: FenceTestEnded
+                              doc: The test of a level is over.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: level
+                                  type: string
+                                  doc: Name of the level.
+                                - name: passed
+                                  type: boolean
+                                  doc: Whether the node, and only it, lost its power.
+                                - name: result
+                                  type: string
+                                  doc: What was seen, and what to do next.
+                            - type: record
+                              name: FenceTestAdvanced
+                              doc: The test of a level has reached its next stage.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: stage
+                                  type:
+                                    type: enum
+                                    name: FenceTestStage
+                                    doc: 'How far the test of a level has come. MOVING: the guests leave the node. CUTTING:
+                                      another node cuts the power. WATCHING: the power was read as off, and the node must
+                                      fall silent. SWITCHING_ON: the power is switched on again. REJOINING: the power is on,
+                                      and the node must join from a new boot.'
+                                    symbols:
+                                      - MOVING
+                                      - CUTTING
+                                      - WATCHING
+                                      - SWITCHING_ON
+                                      - REJOINING
+                                  doc: The stage that begins.
+                                - name: news
+                                  type: string
+                                  doc: What was seen, for people.
+                                - name: failed
+                                  type: boolean
+                                  doc: True if that is why the test fails, once the power is on again.
+                            - type: record
+                              name: FenceLevelStale
+                              doc: No node has read the power as on for 24 hours. The level is not used until one does (F10).
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: level
+                                  type: string
+                                  doc: Name of the level.
+                            - type: record
+                              name: PowerOnWanted
+                              doc: The node is to be switched on as soon as no agent can cut it any more (F11).
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: levels
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: Names of the levels to switch on.
+                                - name: reason
+                                  type: string
+                                  doc: Why.
+                            - type: record
+                              name: PowerLeftOff
+                              doc: The node is not switched on again until a person asks for it.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node whose power it is about.
+                                - name: reason
+                                  type: string
+                                  doc: Why.
+                            - type: record
+                              name: MoveRoles
+                              doc: The node is to hand a leading role over.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node that holds it.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: Its incarnation.
+                                - name: role
+                                  type:
+                                    type: enum
+                                    name: LeadingRole
+                                    doc: 'A role that a decision can move. CONTROLLER: Kafka''s active controller, which the
+                                      log leaders follow. DECISION_MAKER: the active task of the quorum service.'
+                                    symbols:
+                                      - CONTROLLER
+                                      - DECISION_MAKER
+                                  doc: Which role.
+                                - name: to
+                                  type: string
+                                  doc: The node that is to hold it.
+                                - name: reason
+                                  type: string
+                                  doc: Why.
+                            - type: record
+                              name: RolesMoveEnded
+                              doc: A move of a leading role is over.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node that held it.
+                                - name: moved
+                                  type: boolean
+                                  doc: Whether the move reached its aim.
+                                - name: result
+                                  type: string
+                                  doc: Where the role is, or why it did not move.
+                            - type: record
+                              name: WatchdogTestBegun
+                              doc: 'A step of the test of a watchdog device begins: guests move away, or the node stops feeding
+                                the device.'
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node that is tested.
+                                - name: trial
+                                  type:
+                                    type: record
+                                    name: WatchdogTrial
+                                    doc: A test of a watchdog device that is under way.
+                                    fields:
+                                      - name: commandId
+                                        type: string
+                                        doc: Id of the command that asked for it.
+                                      - name: device
+                                        type: string
+                                        doc: The device, as heartbeats name it in guardKind.
+                                      - name: incarnation
+                                        type: Incarnation
+                                        doc: The incarnation that is tested.
+                                      - name: ownsMaintenance
+                                        type: boolean
+                                        doc: Whether the test began the maintenance of the node, and so will end it.
+                                      - name: ordered
+                                        type: boolean
+                                        doc: Whether the node is to stop feeding; before that its guests move away.
+                                      - name: sinceNs
+                                        type: long
+                                        doc: Log time at which this step began. In nanoseconds.
+                                      - name: unfed
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: UnfedBeats
+                                            doc: The heartbeats that a node sent while it did not feed its watchdog device.
+                                            fields:
+                                              - name: firstNs
+                                                type: long
+                                                doc: Reading of the node's clock at the first of them. In nanoseconds.
+                                              - name: lastNs
+                                                type: long
+                                                doc: Reading of the node's clock at the last of them. In nanoseconds.
+                                              - name: wdMs
+                                                type: long
+                                                doc: The watchdog timeout that the first of them named. In milliseconds.
+                                        doc: 'What was heard since the node stopped feeding. Null: it has not stopped yet.'
+                                        default: null
+                                  doc: The test, at that step.
+                            - type: record
+                              name: WatchdogJudged
+                              doc: The test of a watchdog device is over.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: The node that was tested.
+                                - name: commandId
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: verdict
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: WatchdogVerdict
+                                      doc: What the test of a watchdog device showed.
+                                      fields:
+                                        - name: device
+                                          type: string
+                                          doc: The device, as heartbeats name it in guardKind.
+                                        - name: incarnation
+                                          type: Incarnation
+                                          doc: The incarnation that was tested, which tells the machine.
+                                        - name: passed
+                                          type: boolean
+                                          doc: Whether the machine was reset in time.
+                                        - name: result
+                                          type: string
+                                          doc: What was seen, for people.
+                                  doc: 'What it showed. Null: it showed nothing.'
+                                  default: null
+                                - name: abandoned
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Why it showed nothing. Null: there is a verdict.'
+                                  default: null
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record
