@@ -69,7 +69,8 @@ class FenceAgentIT {
         Path swapped = bmcs.file("1s", node -> node.equals(victim) ? other : node.equals(other) ? victim : node);
         cluster.holdfast(ExitCode.OK, "fence", "set", swapped.toString());
 
-        assertThat(cluster.holdfast(ExitCode.FAILED, "fence", "test", victim)).contains(other + " fell silent, not " + victim);
+        assertThat(cluster.holdfast(ExitCode.FAILED, "fence", "test", victim))
+                .contains(other + " fell silent, not " + victim);
 
         cluster.awaitCalm();
         cluster.proveSafety();
@@ -78,7 +79,8 @@ class FenceAgentIT {
     @Test
     @Order(2)
     void aTestMovesTheGuestAwayCutsThePowerAndBringsTheNodeBack() {
-        cluster.holdfast(ExitCode.OK, "fence", "set", bmcs.file("1s", node -> node).toString());
+        cluster.holdfast(
+                ExitCode.OK, "fence", "set", bmcs.file("1s", node -> node).toString());
         int cuts = bmcs.cutsOfRunningNodes();
 
         assertThat(cluster.holdfast(ExitCode.OK, "fence", "test", victim)).contains("bmc of " + victim + " is tested");
@@ -103,7 +105,10 @@ class FenceAgentIT {
         assertThat(chassis().cuts().get(cuts).wasRunning()).isTrue();
         assertThat(lastFence().proof()).matches("power read off by [abc] over bmc, order \\d+, .*");
         assertThat(cluster.holdfast(ExitCode.OK, "why", victim)).contains("over bmc");
-        cluster.await(victim + " is switched on by its BMC", LONG, () -> cluster.processes().node(victim).isOn());
+        cluster.await(
+                victim + " is switched on by its BMC",
+                LONG,
+                () -> cluster.processes().node(victim).isOn());
         cluster.awaitCalm();
         assertThat(cluster.holdfast(ExitCode.OK, "receipt", cluster.database())).contains("bmc");
         cluster.load().close();
@@ -112,6 +117,23 @@ class FenceAgentIT {
 
     @Test
     @Order(4)
+    @Tag("bench")
+    void aPersonReadsTheLevelsAndSwitchesANodeOffAndOn() {
+        assertThat(cluster.holdfast(ExitCode.OK, "fence", "check")).containsPattern(victim + "\\s+bmc\\s+on");
+        assertThat(cluster.holdfast(ExitCode.OK, "fence", "list")).contains("fence_ipmilan");
+        cluster.moveTo(victim);
+        assertThat(cluster.holdfast(ExitCode.FAILED, "fence", "off", victim)).contains("--with-guests");
+
+        cluster.holdfast(ExitCode.OK, "fence", "off", victim, "--with-guests");
+
+        assertThat(cluster.processes().node(victim).processes()).isEmpty();
+        cluster.awaitAnsweringElsewhere(victim);
+        cluster.holdfast(ExitCode.OK, "fence", "on", victim);
+        cluster.awaitCalm();
+    }
+
+    @Test
+    @Order(5)
     void aPulledPlugTakesTheBmcAlongAndTheSilenceFences() {
         cluster.moveTo(victim);
         int orders = cluster.events(FenceNode.class).size();
@@ -122,19 +144,26 @@ class FenceAgentIT {
 
         assertThat(cluster.events(FenceNode.class)).hasSizeGreaterThan(orders);
         assertThat(lastFence().proof()).startsWith("silent since offset");
+        bmcs.of(victim).plugIn();
+        cluster.start(victim);
+        cluster.awaitCalm();
         cluster.proveSafety();
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void thePasswordIsInNoLogAndOnNoTopic() throws IOException {
         for (String node : cluster.machines().config().nodes()) {
             Path folder = cluster.processes().folder().node(node).root();
-            try (var files = Files.find(folder, 3, (file, kind) -> kind.isRegularFile() && file.toString().endsWith(".log"))) {
+            try (var files = Files.find(
+                    folder,
+                    3,
+                    (file, kind) -> kind.isRegularFile() && file.toString().endsWith(".log"))) {
                 List<Path> logs = files.toList();
                 assertThat(logs).anyMatch(file -> file.toString().contains("fence.reports"));
                 for (Path log : logs) {
-                    assertThat(Files.readString(log, StandardCharsets.ISO_8859_1).contains(bmcs.password()))
+                    assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)
+                                    .contains(bmcs.password()))
                             .as("the password is in %s", log)
                             .isFalse();
                 }

@@ -22,11 +22,14 @@ class QuickProfileIT {
     @Test
     @Timeout(25 * 60)
     void theLeaseFollowsFromRehearsedLosses() {
-        try (TestCluster cluster = TestCluster.ofItsOwn("quick", Blueprint.of(3, "fast"), machines -> { })) {
-            assertThat(cluster.holdfast(ExitCode.OK, "settings", "set", "--profile", "quick", "--check")).contains("lease\t7 s -> 6 s");
-            assertThat(cluster.holdfast(ExitCode.FAILED, "settings", "set", "--profile", "quick", "lease=5s")).contains("at least 6 s");
+        try (TestCluster cluster = TestCluster.ofItsOwn("quick", Blueprint.of(3, "fast"), machines -> {})) {
+            assertThat(cluster.holdfast(ExitCode.OK, "settings", "set", "--profile", "quick", "--check"))
+                    .contains("lease\t7 s -> 6 s");
+            assertThat(cluster.holdfast(ExitCode.FAILED, "settings", "set", "--profile", "quick", "lease=5s"))
+                    .contains("at least 6 s");
 
-            System.out.println(cluster.holdfast(ExitCode.OK, "settings", "rehearse", "--runs", "" + MeasuredGap.ENOUGH, "--yes"));
+            System.out.println(
+                    cluster.holdfast(ExitCode.OK, "settings", "rehearse", "--runs", "" + MeasuredGap.ENOUGH, "--yes"));
 
             JsonNode shown = cluster.json(ExitCode.OK, "settings", "gap").getFirst();
             assertThat(shown.get("rehearsed").asInt()).isEqualTo(MeasuredGap.ENOUGH);
@@ -35,7 +38,8 @@ class QuickProfileIT {
             MeasuredGap measured = GapRules.measured(cluster.state().orElseThrow());
             ClusterSettings settings = cluster.state().orElseThrow().settings();
             assertThat(settings.gap()).isEqualTo(measured);
-            assertThat(settings.timing()).isEqualTo(Timing.QUICK.withLease(TimingRule.leaseFor(Timing.QUICK, measured)));
+            assertThat(settings.timing())
+                    .isEqualTo(Timing.QUICK.withLease(TimingRule.leaseFor(Timing.QUICK, measured)));
             cluster.awaitCalm();
             cluster.proveSafety();
         }

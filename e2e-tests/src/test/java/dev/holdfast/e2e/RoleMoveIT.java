@@ -31,9 +31,11 @@ class RoleMoveIT {
     @Test
     @Timeout(25 * 60)
     void everyRoleGoesToTheVoterWithoutGuestsThoughKafkaWouldElectAnother() throws IOException {
-        try (TestCluster cluster = TestCluster.ofItsOwn("roles", Blueprint.of(3, "fast"), machines -> { })) {
+        try (TestCluster cluster = TestCluster.ofItsOwn("roles", Blueprint.of(3, "fast"), machines -> {})) {
             String controller = new Leaders(cluster).awaitTogether();
-            List<String> others = cluster.machines().config().voters().stream().filter(node -> !node.equals(controller)).toList();
+            List<String> others = cluster.machines().config().voters().stream()
+                    .filter(node -> !node.equals(controller))
+                    .toList();
             String quiet = others.getLast();
             if (!cluster.owner().equals(controller)) {
                 cluster.moveTo(controller);
@@ -45,17 +47,29 @@ class RoleMoveIT {
 
             try (TopicPauses log = new TopicPauses(cluster.access(), TopicCatalogue.NODE_HEARTBEATS);
                     TopicPauses journal = new TopicPauses(cluster.access(), TopicCatalogue.AUDIT_JOURNAL)) {
-                cluster.await("a move is ordered", RoleState.CALM.plus(STEP), () -> !cluster.events(MoveRoles.class).isEmpty());
+                cluster.await(
+                        "a move is ordered",
+                        RoleState.CALM.plus(STEP),
+                        () -> !cluster.events(MoveRoles.class).isEmpty());
                 report("before the move", log, journal);
-                cluster.await("the controller has moved", STEP, () -> !cluster.events(RolesMoveEnded.class).isEmpty());
+                cluster.await(
+                        "the controller has moved",
+                        STEP,
+                        () -> !cluster.events(RolesMoveEnded.class).isEmpty());
                 report("controller and log leaders", log, journal);
-                assertThat(rolesOf(cluster, quiet).controller()).as("%s is the controller", quiet).isTrue();
-                cluster.await(quiet + " holds every role", STEP, () -> rolesOf(cluster, quiet).holdsAll());
+                assertThat(rolesOf(cluster, quiet).controller())
+                        .as("%s is the controller", quiet)
+                        .isTrue();
+                cluster.await(
+                        quiet + " holds every role",
+                        STEP,
+                        () -> rolesOf(cluster, quiet).holdsAll());
                 cluster.awaitCalm();
                 report("decision maker", log, journal);
             }
 
-            assertThat(cluster.events(RolesMoveEnded.class)).hasSameSizeAs(cluster.events(MoveRoles.class))
+            assertThat(cluster.events(RolesMoveEnded.class))
+                    .hasSameSizeAs(cluster.events(MoveRoles.class))
                     .allMatch(RolesMoveEnded::moved);
             assertThat(cluster.events(NodeLapsed.class)).as("lapses").hasSize(lapses);
             assertThat(cluster.events(NodeJoined.class)).as("new incarnations").hasSize(joins);
@@ -72,17 +86,25 @@ class RoleMoveIT {
                 nodes: {preferred: [%s]}
                 """.formatted(node));
         cluster.holdfast(ExitCode.OK, "guest", "add", file.toString());
-        cluster.await("idle runs on " + node, STEP, () -> LastBeats.read(cluster.access()).of(node)
-                .filter(last -> last.beat().running().containsKey("idle"))
-                .isPresent());
+        cluster.await(
+                "idle runs on " + node,
+                STEP,
+                () -> LastBeats.read(cluster.access())
+                        .of(node)
+                        .filter(last -> last.beat().running().containsKey("idle"))
+                        .isPresent());
     }
 
     private static NodeRoles rolesOf(TestCluster cluster, String node) {
-        return LastBeats.read(cluster.access()).of(node).map(last -> last.beat().roles()).orElse(NodeRoles.NONE);
+        return LastBeats.read(cluster.access())
+                .of(node)
+                .map(last -> last.beat().roles())
+                .orElse(NodeRoles.NONE);
     }
 
     private static void report(String step, TopicPauses log, TopicPauses journal) {
-        System.out.printf("%s: longest pause of the log %d ms, of decisions %d ms%n",
+        System.out.printf(
+                "%s: longest pause of the log %d ms, of decisions %d ms%n",
                 step, log.take().toMillis(), journal.take().toMillis());
     }
 }

@@ -102,7 +102,8 @@ class WatchdogDeviceIT {
     }
 
     private void play(String scene) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("../../infra/ci/watchdog-vm", "--read", Machine.javaHome().toString()));
+        List<String> command = new ArrayList<>(List.of(
+                "../../infra/ci/watchdog-vm", "--read", Machine.javaHome().toString()));
         for (String entry : Machine.classPath().split(File.pathSeparator)) {
             Path path = Path.of(entry);
             command.addAll(List.of("--read", (Files.isDirectory(path) ? path : path.getParent()).toString()));
@@ -110,7 +111,10 @@ class WatchdogDeviceIT {
         command.add("--");
         command.addAll(SmallJvm.command(Machine.javaHome(), Machine.classPath(), WatchdogScenes.class, List.of(scene)));
         Path output = folder.resolve("console");
-        Process machine = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process machine = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             boolean ended = machine.waitFor(20, TimeUnit.MINUTES);
             console = Files.readString(output, StandardCharsets.ISO_8859_1);

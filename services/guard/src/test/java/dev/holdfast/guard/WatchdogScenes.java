@@ -127,11 +127,14 @@ final class WatchdogScenes {
         Files.createDirectories(RUN);
         Path home = Path.of(System.getProperty("java.home"));
         String classPath = System.getProperty("java.class.path");
-        List<String> command =
-                SmallJvm.command(home, classPath, GuardMain.class, List.of("--name", "a", "--machine", "m", "--run", RUN.toString()));
+        List<String> command = SmallJvm.command(
+                home, classPath, GuardMain.class, List.of("--name", "a", "--machine", "m", "--run", RUN.toString()));
         Path file = RUN.resolve("settings");
-        new SupervisorSettings("m", RUN, RUN, Duration.ofSeconds(1), command, List.of()).withWatchdog(DEVICE).write(file);
-        Process started = new ProcessBuilder(SmallJvm.command(home, classPath, SupervisorMain.class, List.of(file.toString())))
+        new SupervisorSettings("m", RUN, RUN, Duration.ofSeconds(1), command, List.of())
+                .withWatchdog(DEVICE)
+                .write(file);
+        Process started = new ProcessBuilder(
+                        SmallJvm.command(home, classPath, SupervisorMain.class, List.of(file.toString())))
                 .inheritIO()
                 .start();
         supervisor = ProcessIdentity.of((int) started.pid()).orElseThrow();
@@ -159,7 +162,8 @@ final class WatchdogScenes {
     }
 
     private StartOrder order() {
-        return new StartOrder("db", 1, incarnation, List.of("/usr/bin/sleep", "1000"), Map.of(), RUN, RUN.resolve("db.log"), null);
+        return new StartOrder(
+                "db", 1, incarnation, List.of("/usr/bin/sleep", "1000"), Map.of(), RUN, RUN.resolve("db.log"), null);
     }
 
     private Answer<Duration> feed() {
@@ -203,7 +207,8 @@ final class WatchdogScenes {
         Duration end = clock.now().plus(PATIENCE);
         while (!condition.call()) {
             if (clock.now().compareTo(end) > 0) {
-                throw new IllegalStateException("waited in vain for " + what + "\n" + Files.readString(RUN.resolve("guard.log")));
+                throw new IllegalStateException(
+                        "waited in vain for " + what + "\n" + Files.readString(RUN.resolve("guard.log")));
             }
             Thread.sleep(50);
         }
@@ -218,7 +223,11 @@ final class WatchdogScenes {
     }
 
     private static boolean shell(String command) throws IOException, InterruptedException {
-        return new ProcessBuilder("/busybox/sh", "-c", command).inheritIO().start().waitFor() == 0;
+        return new ProcessBuilder("/busybox/sh", "-c", command)
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                == 0;
     }
 
     private static String read(String attribute) throws IOException {

@@ -71,8 +71,12 @@ public final class TaskHandOver {
 
     private static int members(Admin admin) throws InterruptedException {
         try {
-            return admin.describeStreamsGroups(List.of(QuorumSettings.APPLICATION)).all().get()
-                    .get(QuorumSettings.APPLICATION).members().size();
+            return admin.describeStreamsGroups(List.of(QuorumSettings.APPLICATION))
+                    .all()
+                    .get()
+                    .get(QuorumSettings.APPLICATION)
+                    .members()
+                    .size();
         } catch (ExecutionException notNow) {
             LOG.debug("the members of the quorum's group are not known: {}", notNow.toString());
             return Integer.MAX_VALUE;

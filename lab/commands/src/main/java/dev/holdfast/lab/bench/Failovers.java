@@ -46,7 +46,8 @@ final class Failovers {
                 rehearsal.victim().ifPresent(off -> power.ifPresent(cuts -> cuts.givePower(off)));
                 rehearsal.restore();
                 cluster.tell("");
-                cluster.tell("Run " + (verdicts.size() + 1) + " of " + steps.size() + ": " + step.scenario() + ", number " + step.number());
+                cluster.tell("Run " + (verdicts.size() + 1) + " of " + steps.size() + ": " + step.scenario()
+                        + ", number " + step.number());
                 verdicts.add(run(step.scenario(), step.number()));
             }
             return verdicts;
@@ -67,7 +68,10 @@ final class Failovers {
             Fields fields = result.fields()
                     .and(Measured.PULL, scenario.pull())
                     .and(Measured.GUEST, scenario.guest())
-                    .and(Measured.KAFKA_GAP_MS, victim.flatMap(_ -> acks.longestAfter(rehearsal.pulledAtNanos())).orElse(null))
+                    .and(
+                            Measured.KAFKA_GAP_MS,
+                            victim.flatMap(_ -> acks.longestAfter(rehearsal.pulledAtNanos()))
+                                    .orElse(null))
                     .and(Measured.FENCING, scenario.fencing())
                     .and("leaseMs", lease.toMillis())
                     .and(Measured.NEEDLESS_CUTS, needlessCuts);

@@ -18,10 +18,14 @@ final class FenceTarget {
     /** How the runs stand to it, in a sentence; empty for a scenario without one. */
     static Optional<String> verdict(Scenario scenario, List<Measured> runs) {
         Series fenced = series(runs, run -> run.number("fencedMs"));
-        Series started = series(runs, run -> run.number("startedMs").flatMap(at -> run.number("fencedMs").map(from -> at - from)));
+        Series started = series(
+                runs,
+                run -> run.number("startedMs")
+                        .flatMap(at -> run.number("fencedMs").map(from -> at - from)));
         return of(scenario)
                 .filter(_ -> !fenced.values().isEmpty() && !started.values().isEmpty())
-                .map(target -> "fenced " + Target.compare("median", fenced.median().getAsDouble(), target) + ", "
+                .map(target -> "fenced "
+                        + Target.compare("median", fenced.median().getAsDouble(), target) + ", "
                         + Target.compare("max", fenced.max().getAsDouble(), target) + "; started after the fence "
                         + Target.compare("max", started.max().getAsDouble(), UNTIL_STARTED_MS));
     }
@@ -37,6 +41,7 @@ final class FenceTarget {
     }
 
     private static Series series(List<Measured> runs, Function<Measured, Optional<Double>> value) {
-        return new Series(runs.stream().flatMap(run -> value.apply(run).stream()).toList());
+        return new Series(
+                runs.stream().flatMap(run -> value.apply(run).stream()).toList());
     }
 }

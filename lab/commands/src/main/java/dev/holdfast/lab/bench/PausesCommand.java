@@ -62,7 +62,10 @@ final class PausesCommand extends Verb {
             description = "Append one line per pause to this file. Default: ${DEFAULT-VALUE}")
     private Path file;
 
-    @Option(names = "--summary", paramLabel = "FILE", description = "Print the table for this results file. Measure nothing.")
+    @Option(
+            names = "--summary",
+            paramLabel = "FILE",
+            description = "Print the table for this results file. Measure nothing.")
     private Path summary;
 
     private boolean isSound = true;
@@ -82,8 +85,8 @@ final class PausesCommand extends Verb {
         BenchFile results = BenchFile.open(file);
         Narrator narrator = new Narrator(screen());
         narrator.say("Writing measurements to " + file);
-        DemoSettings settings =
-                new DemoSettings(Pull.parse("owner"), How.KILL, profile, INTERVAL, VolumeKind.DIRECTORY, false, Optional.empty());
+        DemoSettings settings = new DemoSettings(
+                Pull.parse("owner"), How.KILL, profile, INTERVAL, VolumeKind.DIRECTORY, false, Optional.empty());
         GivenData.of(spec())
                 .map(folder -> RehearsalRoom.in(folder, settings, narrator))
                 .orElseGet(() -> RehearsalRoom.temporary(settings, narrator))

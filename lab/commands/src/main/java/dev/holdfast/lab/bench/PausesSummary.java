@@ -27,10 +27,11 @@ record PausesSummary(List<Measured> lines) {
     private static List<String> cells(List<Measured> pauses) {
         List<Object> cells = new ArrayList<>(List.of(pauses.size()));
         Stream.of("suspicions", "cuts", "lapses", "doubleRuns")
-                .forEach(field -> cells.add(values(pauses, field).mapToLong(Double::longValue).sum()));
+                .forEach(field -> cells.add(
+                        values(pauses, field).mapToLong(Double::longValue).sum()));
         cells.add(values(pauses, "silentMs").max(Double::compare).orElse(0.0) / 1_000);
-        PATIENCES_MS.forEach(patience ->
-                cells.add(values(pauses, "silentMs").filter(silent -> silent >= patience).count()));
+        PATIENCES_MS.forEach(patience -> cells.add(
+                values(pauses, "silentMs").filter(silent -> silent >= patience).count()));
         return cells.stream().map(String::valueOf).toList();
     }
 

@@ -26,7 +26,14 @@ public final class Pauses {
      * @param orders to cut a node's power
      */
     public record Pause(
-            List<String> nodes, long pausedMs, int silentRounds, long suspicions, long orders, int cuts, long lapses, int doubleRuns) {}
+            List<String> nodes,
+            long pausedMs,
+            int silentRounds,
+            long suspicions,
+            long orders,
+            int cuts,
+            long lapses,
+            int doubleRuns) {}
 
     private static final int SHORTEST_MS = 1_000;
     private static final int LONGEST_MS = 5_000;
@@ -55,7 +62,9 @@ public final class Pauses {
                 if (!Waiting.until(load::answering, LOAD_WITHIN)) {
                     throw Failure.failed("the guest does not answer the load client");
                 }
-                String node = DemoCluster.nodes().get(ThreadLocalRandom.current().nextInt(DemoCluster.nodes().size()));
+                String node = DemoCluster.nodes()
+                        .get(ThreadLocalRandom.current()
+                                .nextInt(DemoCluster.nodes().size()));
                 told.accept(pause(number % STALL_EVERY == 0 ? cluster.others(node) : List.of(node)));
                 makeWhole();
             }

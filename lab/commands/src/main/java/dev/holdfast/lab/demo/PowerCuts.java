@@ -72,19 +72,26 @@ public final class PowerCuts implements AutoCloseable {
         List<Decided> all = cluster.log().decisions();
         List<Decided> since = all.subList(decisionsBefore, all.size());
         Optional<Decided> ordered = since.stream()
-                .filter(decided -> decided.decision().event() instanceof FenceEvent.FenceNode order && order.node().equals(victim))
+                .filter(decided -> decided.decision().event() instanceof FenceEvent.FenceNode order
+                        && order.node().equals(victim))
                 .findFirst();
         Optional<Rule> rule = since.stream()
-                .filter(decided -> decided.decision().event() instanceof NodeEvent.NodeFenced fenced && fenced.node().equals(victim))
+                .filter(decided -> decided.decision().event() instanceof NodeEvent.NodeFenced fenced
+                        && fenced.node().equals(victim))
                 .map(decided -> decided.decision().cause().rule())
                 .findFirst();
         Optional<Long> off = bmcs.of(victim).chassis().cuts().stream()
                 .map(Chassis.Cut::nanoTime)
                 .filter(at -> at - pulledAt.nanoTime() > 0)
                 .findFirst();
-        return fields.and("orderedMs", ordered.map(decided -> pulledAt.millisTo(decided.at())).orElse(null))
+        return fields.and(
+                        "orderedMs",
+                        ordered.map(decided -> pulledAt.millisTo(decided.at())).orElse(null))
                 .and("offMs", off.map(pulledAt::millisTo).orElse(null))
-                .and("fencedBy", rule.map(by -> by == Rule.POWER_OFF ? "power" : "silence").orElse(null));
+                .and(
+                        "fencedBy",
+                        rule.map(by -> by == Rule.POWER_OFF ? "power" : "silence")
+                                .orElse(null));
     }
 
     @Override

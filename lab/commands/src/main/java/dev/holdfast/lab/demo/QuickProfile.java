@@ -19,7 +19,8 @@ public final class QuickProfile {
             LocalCommand.run(cluster.local(), "settings", "rehearse", "--runs", String.valueOf(rehearsals), "--yes");
         }
         LocalCommand.run(cluster.local(), "settings", "set", "--profile", Timing.QUICK.profile());
-        cluster.tell("Profile quick has a lease of " + DurationText.of(cluster.timing().lease()) + ". Restarting the nodes one by one");
+        cluster.tell("Profile quick has a lease of "
+                + DurationText.of(cluster.timing().lease()) + ". Restarting the nodes one by one");
         for (String node : DemoCluster.nodes()) {
             cluster.local().stopNode(node, STOPPED_WITHIN);
             cluster.restore(node);

@@ -32,7 +32,12 @@ final class SilentRounds {
                     witnesses.put(beat.node(), new Rounds(before.count() + 1, beat.ackedOffset()));
                 }
                 if (witnesses.size() > 1) {
-                    longest = Math.max(longest, witnesses.values().stream().mapToInt(Rounds::count).min().orElseThrow());
+                    longest = Math.max(
+                            longest,
+                            witnesses.values().stream()
+                                    .mapToInt(Rounds::count)
+                                    .min()
+                                    .orElseThrow());
                 }
             }
         }

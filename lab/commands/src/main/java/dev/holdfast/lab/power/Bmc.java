@@ -40,7 +40,8 @@ public final class Bmc implements AutoCloseable {
         int id = cluster.config().idOf(node);
         this.folder = Files.createDirectories(folder);
         this.address = cluster.config().net().prefix() + ".200." + id;
-        Files.writeString(folder.resolve("lan.conf"), LAN.formatted(node, address, PORT, id, Chassis.PROGRAM, USER, password));
+        Files.writeString(
+                folder.resolve("lan.conf"), LAN.formatted(node, address, PORT, id, Chassis.PROGRAM, USER, password));
         Files.writeString(folder.resolve("emu.conf"), BOARD);
         this.chassis = new Chassis(cluster, node, folder, delay);
     }
@@ -60,7 +61,17 @@ public final class Bmc implements AutoCloseable {
         }
         try {
             simulator = new ProcessBuilder(
-                            "setpriv", "--pdeathsig", "KILL", "ipmi_sim", "-c", "lan.conf", "-f", "emu.conf", "-s", ".", "-n")
+                            "setpriv",
+                            "--pdeathsig",
+                            "KILL",
+                            "ipmi_sim",
+                            "-c",
+                            "lan.conf",
+                            "-f",
+                            "emu.conf",
+                            "-s",
+                            ".",
+                            "-n")
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(folder.resolve("ipmi_sim.log").toFile())

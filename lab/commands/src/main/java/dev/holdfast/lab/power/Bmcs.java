@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 public final class Bmcs implements AutoCloseable {
 
     /** What a person is told where they are missing. */
-    public static final String INSTALL = "needs ipmi_sim, ipmitool and fence_ipmilan: apt install openipmi ipmitool fence-agents";
+    public static final String INSTALL =
+            "needs ipmi_sim, ipmitool and fence_ipmilan: apt install openipmi ipmitool fence-agents";
 
     private static final String SECRET = "bmc";
     /** IPMI 1.5 allows 16 bytes, and so does ipmi_sim. */
@@ -84,7 +85,9 @@ public final class Bmcs implements AutoCloseable {
     public Path file(String powerOnAfter, UnaryOperator<String> wiring) {
         StringBuilder text = new StringBuilder("powerOnAfter: " + powerOnAfter + "\nnodes:\n");
         // ipmi_sim knows cipher suite 3 only.
-        byNode.keySet().forEach(node -> text.append("""
+        byNode.keySet()
+                .forEach(node ->
+                        text.append("""
                   %s:
                     - name: bmc
                       agent: fence_ipmilan

@@ -117,7 +117,8 @@ public final class Chassis implements AutoCloseable {
             Path next = Files.writeString(folder.resolve("power.next"), on ? "1\n" : "0\n");
             Files.move(next, folder.resolve("power"), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failed) {
-            throw Failure.failed("the BMC of " + node + " cannot write to " + folder + ": " + failed.getMessage(), failed);
+            throw Failure.failed(
+                    "the BMC of " + node + " cannot write to " + folder + ": " + failed.getMessage(), failed);
         }
     }
 

@@ -21,7 +21,8 @@ public final class LocalCommand {
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said, true);
         if (Holdfast.commandLine().setOut(out).setErr(out).execute(all.toArray(String[]::new)) != ExitCode.OK) {
-            throw Failure.failed("'" + String.join(" ", arguments) + "' failed: " + said.toString().strip());
+            throw Failure.failed("'" + String.join(" ", arguments) + "' failed: "
+                    + said.toString().strip());
         }
     }
 }

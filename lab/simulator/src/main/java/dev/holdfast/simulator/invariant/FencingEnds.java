@@ -20,18 +20,24 @@ public final class FencingEnds extends Invariant {
         if (fencing.cut() != null || fencing.test() != null) {
             return String.valueOf(fencing.test() != null ? fencing.test() : fencing.cut());
         }
-        return fencing.off() != null && fencing.off().leftOff() == null ? fencing.off().toString() : null;
+        return fencing.off() != null && fencing.off().leftOff() == null
+                ? fencing.off().toString()
+                : null;
     }
 
     @Override
     public void power(PowerStep step) {
         if (step instanceof PowerStep.Tested(String node, String level, boolean right, boolean used)) {
-            require(right == used, level + " of " + node + (right ? " is right, and is not used" : " leads elsewhere, and is used"));
+            require(
+                    right == used,
+                    level + " of " + node + (right ? " is right, and is not used" : " leads elsewhere, and is used"));
         }
         if (step instanceof PowerStep.Settled(ClusterState state, List<String> off)) {
             for (NodeState node : state.nodes().values()) {
                 require(underWay(node) == null, node.name() + " does not come to the end of " + underWay(node));
-                require(!off.contains(node.name()) || NodeFencing.of(node).off() != null, node.name() + " stays off, and nobody says so");
+                require(
+                        !off.contains(node.name()) || NodeFencing.of(node).off() != null,
+                        node.name() + " stays off, and nobody says so");
             }
         }
     }

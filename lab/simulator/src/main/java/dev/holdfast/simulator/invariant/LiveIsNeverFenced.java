@@ -32,8 +32,11 @@ public final class LiveIsNeverFenced extends Invariant {
             }
             case NodeEvent.SuspicionCleared cleared -> heard.add(cleared.node());
             case NodeEvent.NodeJoined joined -> heard.add(joined.node());
-            case NodeEvent.NodeFenced fenced when OffIsTrue.isByAgent(decision) && orders.get(fenced.node()) != null ->
-                require(!heard.contains(fenced.node()), fenced.summary() + ", though it sent a heartbeat after that order");
+            case NodeEvent.NodeFenced fenced
+            when OffIsTrue.isByAgent(decision) && orders.get(fenced.node()) != null ->
+                require(
+                        !heard.contains(fenced.node()),
+                        fenced.summary() + ", though it sent a heartbeat after that order");
             default -> {}
         }
     }

@@ -36,7 +36,9 @@ public final class NoNeedlessCut extends Invariant {
 
     @Override
     public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
-        long moved = all.isEmpty() ? 0 : all.getLast().moved() + Math.min(nowNanos - all.getLast().at(), MOVING_NANOS);
+        long moved = all.isEmpty()
+                ? 0
+                : all.getLast().moved() + Math.min(nowNanos - all.getLast().at(), MOVING_NANOS);
         all.add(new Beat(offset, nowNanos, moved));
         byNode.computeIfAbsent(beat.node(), node -> new ArrayList<>()).add(all.getLast());
     }
@@ -63,7 +65,8 @@ public final class NoNeedlessCut extends Invariant {
         Duration patience = settings.fencing().patienceFor(settings.timing());
         require(
                 silent.plus(settings.timing().beat()).compareTo(patience) >= 0,
-                order.summary() + ", after " + silent.toMillis() + " ms of a moving log; patience is " + patience.toMillis() + " ms");
+                order.summary() + ", after " + silent.toMillis() + " ms of a moving log; patience is "
+                        + patience.toMillis() + " ms");
     }
 
     @Override
@@ -71,11 +74,16 @@ public final class NoNeedlessCut extends Invariant {
         if (step instanceof PowerStep.CutBegun(FenceNode order, Heartbeat.Seen read) && read != null) {
             boolean later = read.incarnation().isNewerThan(order.incarnation())
                     || order.purpose() == CutPurpose.FAILURE && read.offset() > order.lastOffset();
-            require(!later, order.by() + " carries out order " + order.order() + ", and has read a later heartbeat of " + order.node());
+            require(
+                    !later,
+                    order.by() + " carries out order " + order.order() + ", and has read a later heartbeat of "
+                            + order.node());
         }
         if (step instanceof PowerStep.Lost(String node, FenceNode order, long _) && order != null) {
             long on = switchedOnBy.getOrDefault(node, 0L);
-            require(order.order() > on, node + " loses its power by order " + order.order() + ", after order " + on + " switched it on");
+            require(
+                    order.order() > on,
+                    node + " loses its power by order " + order.order() + ", after order " + on + " switched it on");
         }
     }
 }

@@ -42,7 +42,9 @@ public final class OffIsTrue extends Invariant {
     public void decided(Decision decision, ClusterState before, ClusterState after, long inputNanos) {
         if (isByAgent(decision) && decision.event() instanceof NodeEvent.NodeFenced fenced) {
             long begun = firstSent.get(fenced.node() + "/" + fenced.incarnation());
-            require(lastLost.getOrDefault(fenced.node(), -1L) >= begun, fenced.summary() + ", but it has had power ever since it began");
+            require(
+                    lastLost.getOrDefault(fenced.node(), -1L) >= begun,
+                    fenced.summary() + ", but it has had power ever since it began");
         }
     }
 }

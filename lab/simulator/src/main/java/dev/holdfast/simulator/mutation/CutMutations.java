@@ -46,9 +46,13 @@ final class CutMutations {
         return new Parts() {
             @Override
             public CutRule.Verdict judgeCut(PowerOrder order, CutRule.Facts facts) {
-                boolean done = order.order() <= facts.closed() || !order.byIncarnation().equals(facts.incarnation());
+                boolean done = order.order() <= facts.closed()
+                        || !order.byIncarnation().equals(facts.incarnation());
                 return super.judgeCut(
-                        order, done ? new CutRule.Facts(facts.node(), order.byIncarnation(), facts.leaseHeld(), 0, null, -1) : facts);
+                        order,
+                        done
+                                ? new CutRule.Facts(facts.node(), order.byIncarnation(), facts.leaseHeld(), 0, null, -1)
+                                : facts);
             }
         };
     }
@@ -68,13 +72,16 @@ final class CutMutations {
     }
 
     static Parts oneOutlet() {
-        return new Cutting((level, right, proven) -> only(right, run -> run.outlet().equals(LevelSteps.outlets(level).getFirst())));
+        return new Cutting((level, right, proven) ->
+                only(right, run -> run.outlet().equals(LevelSteps.outlets(level).getFirst())));
     }
 
     static Parts readAsYouGo() {
         return new Cutting((level, right, proven) -> new LevelSteps(
                 right.todo().stream()
-                        .sorted(Comparator.comparing(run -> run.expected() == Power.ON ? -1 : level.outlets().indexOf(run.outlet())))
+                        .sorted(Comparator.comparing(run -> run.expected() == Power.ON
+                                ? -1
+                                : level.outlets().indexOf(run.outlet())))
                         .toList(),
                 null));
     }

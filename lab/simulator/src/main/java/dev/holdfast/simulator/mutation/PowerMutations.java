@@ -57,7 +57,9 @@ final class PowerMutations {
 
     static Parts silenceWaitsForAgent() {
         return believing((state, node) -> {
-            boolean hasAgent = !node.fencing().usable(state.settings().fencing().levelsOf(node.name())).isEmpty();
+            boolean hasAgent = !node.fencing()
+                    .usable(state.settings().fencing().levelsOf(node.name()))
+                    .isEmpty();
             return hasAgent && node.liveness() == Liveness.SUSPECT ? node.withSilence(Duration.ofDays(1)) : node;
         });
     }
@@ -65,7 +67,8 @@ final class PowerMutations {
     /** Every heartbeat of a witness is a round, also one that was written into a stall. */
     static Parts cutOnStall() {
         return deciding((state, input) -> DecisionMaker.decide(
-                input.body() instanceof Heartbeat beat ? each(state, node -> withoutAcknowledged(node, beat)) : state, input));
+                input.body() instanceof Heartbeat beat ? each(state, node -> withoutAcknowledged(node, beat)) : state,
+                input));
     }
 
     private static NodeState withoutAcknowledged(NodeState node, Heartbeat witness) {
@@ -75,16 +78,38 @@ final class PowerMutations {
         }
         Base counted = new Base(base.witness(), base.since(), base.offset(), base.rounds() + 1, base.acked());
         return new NodeState(
-                node.name(), node.incarnation(), node.bootId(), node.liveness(), node.draining(), node.maintenance(), node.shutdown(),
-                node.poolVerdict(), node.lastOffset(), node.lastSeq(), node.firstSeq(), node.sentAt(), node.silence(), node.guardKind(),
-                node.settingsVersion(), node.running(), node.pool(), node.host(), Sorted.with(node.bases(), witness.node(), counted),
-                node.refused(), node.replaced(), node.fencing(), node.roles(), node.watchdog());
+                node.name(),
+                node.incarnation(),
+                node.bootId(),
+                node.liveness(),
+                node.draining(),
+                node.maintenance(),
+                node.shutdown(),
+                node.poolVerdict(),
+                node.lastOffset(),
+                node.lastSeq(),
+                node.firstSeq(),
+                node.sentAt(),
+                node.silence(),
+                node.guardKind(),
+                node.settingsVersion(),
+                node.running(),
+                node.pool(),
+                node.host(),
+                Sorted.with(node.bases(), witness.node(), counted),
+                node.refused(),
+                node.replaced(),
+                node.fencing(),
+                node.roles(),
+                node.watchdog());
     }
 
     static Parts cutWhileFrozen() {
         return deciding((state, input) -> {
-            DecisionMaker.Outcome thawed = state.frozen() == null ? null : DecisionMaker.decide(with(state, null), input);
-            boolean cuts = thawed != null && thawed.decisions().stream().anyMatch(decision -> decision.event() instanceof FenceNode);
+            DecisionMaker.Outcome thawed =
+                    state.frozen() == null ? null : DecisionMaker.decide(with(state, null), input);
+            boolean cuts = thawed != null
+                    && thawed.decisions().stream().anyMatch(decision -> decision.event() instanceof FenceNode);
             return cuts
                     ? new DecisionMaker.Outcome(with(thawed.state(), state.frozen()), thawed.decisions())
                     : DecisionMaker.decide(state, input);
@@ -93,16 +118,33 @@ final class PowerMutations {
 
     private static ClusterState with(ClusterState state, Frozen frozen) {
         return new ClusterState(
-                state.settings(), state.nextOffset(), state.suspended(), frozen, state.coldStart(), state.epochs(), state.decisions(),
-                state.answered(), state.nodes(), state.guests(), state.attention(), state.clock());
+                state.settings(),
+                state.nextOffset(),
+                state.suspended(),
+                frozen,
+                state.coldStart(),
+                state.epochs(),
+                state.decisions(),
+                state.answered(),
+                state.nodes(),
+                state.guests(),
+                state.attention(),
+                state.clock());
     }
 
     static Parts orderNotCompared() {
         return deciding((state, input) -> {
-            if (input.body() instanceof FenceReport report && NodeFencing.of(state.node(report.node())).cut() instanceof CutOrder open) {
+            if (input.body() instanceof FenceReport report
+                    && NodeFencing.of(state.node(report.node())).cut() instanceof CutOrder open) {
                 FenceReport answer = new FenceReport(
-                        report.node(), report.incarnation(), report.confirmedOff(), open.by(), report.detail(), open.number(),
-                        report.level(), report.took());
+                        report.node(),
+                        report.incarnation(),
+                        report.confirmedOff(),
+                        open.by(),
+                        report.detail(),
+                        open.number(),
+                        report.level(),
+                        report.took());
                 return DecisionMaker.decide(state, DecisionMutations.with(input, answer));
             }
             return DecisionMaker.decide(state, input);
@@ -115,7 +157,10 @@ final class PowerMutations {
             if (input.body() instanceof FenceReport report && report.confirmedOff()) {
                 NodeState node = state.node(report.node());
                 PowerCut off = NodeFencing.of(node).off();
-                if (node.isLive() && off != null && off.purpose() == CutPurpose.FAILURE && NodeFencing.of(node).cut() == null) {
+                if (node.isLive()
+                        && off != null
+                        && off.purpose() == CutPurpose.FAILURE
+                        && NodeFencing.of(node).cut() == null) {
                     return BeliefMutations.unaskedReportBelieved().decide(state, input);
                 }
             }
@@ -139,8 +184,9 @@ final class PowerMutations {
                 return node;
             }
             Map<String, LevelState> levels = new HashMap<>(node.fencing().levels());
-            levels.replaceAll((name, level) ->
-                    !level.isTested() && trusted.test(level) ? level.withProof(LevelProof.TEST, "believed", false) : level);
+            levels.replaceAll((name, level) -> !level.isTested() && trusted.test(level)
+                    ? level.withProof(LevelProof.TEST, "believed", false)
+                    : level);
             return node.withFencing(node.fencing().withLevels(levels));
         });
     }
@@ -150,9 +196,19 @@ final class PowerMutations {
             PowerCut off = node.fencing().off();
             return off == null
                     ? node
-                    : node.withFencing(node.fencing().withOff(new PowerCut(
-                            off.purpose(), off.levels(), off.orders(), Duration.ZERO, off.proof(), off.provenBy(), off.provenAtOffset(),
-                            off.fencedAt(), off.wanted(), off.ons(), off.leftOff())));
+                    : node.withFencing(node.fencing()
+                            .withOff(new PowerCut(
+                                    off.purpose(),
+                                    off.levels(),
+                                    off.orders(),
+                                    Duration.ZERO,
+                                    off.proof(),
+                                    off.provenBy(),
+                                    off.provenAtOffset(),
+                                    off.fencedAt(),
+                                    off.wanted(),
+                                    off.ons(),
+                                    off.leftOff())));
         });
     }
 }

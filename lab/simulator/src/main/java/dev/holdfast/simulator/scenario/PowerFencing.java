@@ -32,8 +32,8 @@ public record PowerFencing(List<String> levels, Duration powerOnAfter) {
             }
         }
         if (wrong || levels.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "power fencing is '" + text + "'; it must name bmc, pdu or both, as in 'bmc, pdu, on again after 30 s'");
+            throw new IllegalArgumentException("power fencing is '" + text
+                    + "'; it must name bmc, pdu or both, as in 'bmc, pdu, on again after 30 s'");
         }
         return new PowerFencing(levels, powerOnAfter);
     }

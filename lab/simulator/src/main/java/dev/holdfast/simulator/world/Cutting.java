@@ -80,7 +80,8 @@ final class Cutting {
         if (steps.next().action() == LevelSteps.Action.OFF) {
             world.invariants.power(new PowerStep.CutBegun(order, life.seen.now().get(order.node())));
         }
-        AgentRun.start(life, levels.get(index), steps.next(), order, answer -> step(index, steps.after(answer, "no answer")));
+        AgentRun.start(
+                life, levels.get(index), steps.next(), order, answer -> step(index, steps.after(answer, "no answer")));
     }
 
     /** @param proving null if no level did */
@@ -90,6 +91,14 @@ final class Cutting {
         String level = proving == null ? "" : proving.name();
         fencer.finished(
                 order,
-                new FenceReport(order.node(), order.incarnation(), proving != null, life.machine.name, detail, order.order(), level, took));
+                new FenceReport(
+                        order.node(),
+                        order.incarnation(),
+                        proving != null,
+                        life.machine.name,
+                        detail,
+                        order.order(),
+                        level,
+                        took));
     }
 }

@@ -64,7 +64,8 @@ final class Fencer {
 
     void read(Event event) {
         switch (event) {
-            case ClusterEvent.SettingsApplied(ClusterSettings next) when next.version() > settings.version() -> {
+            case ClusterEvent.SettingsApplied(ClusterSettings next)
+            when next.version() > settings.version() -> {
                 settings = next;
                 checkAll();
             }
@@ -82,10 +83,13 @@ final class Fencer {
         for (Logged record : records) {
             PowerOrder order = (PowerOrder) ((Published) record.input().body()).event();
             CutRule.Verdict verdict = judge(order);
-            if (verdict != CutRule.Verdict.NOT_ASKED && verdict != CutRule.Verdict.CLOSED && underWay.add(order.order())) {
+            if (verdict != CutRule.Verdict.NOT_ASKED
+                    && verdict != CutRule.Verdict.CLOSED
+                    && underWay.add(order.order())) {
                 switch (order) {
                     case FenceNode cut -> new Cutting(this, cut, named(cut.node(), cut.levels())).begin();
-                    case PowerOnNode on -> switchOn(on, named(on.node(), on.levels()).reversed(), true);
+                    case PowerOnNode on ->
+                        switchOn(on, named(on.node(), on.levels()).reversed(), true);
                 }
             }
         }
@@ -121,13 +125,18 @@ final class Fencer {
     }
 
     private List<FenceLevel> named(String node, List<String> names) {
-        return levelsOf(node).stream().filter(level -> names.contains(level.name())).toList();
+        return levelsOf(node).stream()
+                .filter(level -> names.contains(level.name()))
+                .toList();
     }
 
     /** The last level first: a BMC answers only once its outlets are on. */
     private void switchOn(PowerOnNode order, List<FenceLevel> levels, boolean allOn) {
         if (levels.isEmpty()) {
-            finished(order, new PowerOnReport(order.node(), order.order(), life.machine.name, allOn, allOn ? "on" : "no answer"));
+            finished(
+                    order,
+                    new PowerOnReport(
+                            order.node(), order.order(), life.machine.name, allOn, allOn ? "on" : "no answer"));
         } else {
             switchOn(order, levels, 0, allOn);
         }
@@ -141,7 +150,12 @@ final class Fencer {
             switchOn(order, levels.subList(1, levels.size()), allOn);
         } else {
             LevelSteps.Run run = new LevelSteps.Run(LevelSteps.Action.ON, outlets.get(outlet), Power.ON);
-            AgentRun.start(life, levels.getFirst(), run, null, answer -> switchOn(order, levels, outlet + 1, allOn && answer == Power.ON));
+            AgentRun.start(
+                    life,
+                    levels.getFirst(),
+                    run,
+                    null,
+                    answer -> switchOn(order, levels, outlet + 1, allOn && answer == Power.ON));
         }
     }
 }

@@ -54,14 +54,25 @@ final class LevelChecks {
     void check(String node, List<FenceLevel> levels, String commandId) {
         for (FenceLevel level : levels) {
             if (node.equals(life.machine.name)) {
-                report(node, level, Power.UNKNOWN, level.outlets().isEmpty() ? life.machine.supply.bmc.guid() : null, commandId);
+                report(
+                        node,
+                        level,
+                        Power.UNKNOWN,
+                        level.outlets().isEmpty() ? life.machine.supply.bmc.guid() : null,
+                        commandId);
                 continue;
             }
             read(level, new LinkedHashMap<>(), answers -> {
                 Set<Power> said = new HashSet<>(answers.values());
                 Power power = said.size() == 1 ? said.iterator().next() : Power.UNKNOWN;
-                PowerSwitch device = life.world.rack.reachedBy(level, LevelSteps.outlets(level).getFirst());
-                report(node, level, power, power != Power.UNKNOWN && device instanceof Bmc bmc ? bmc.guid() : null, commandId);
+                PowerSwitch device = life.world.rack.reachedBy(
+                        level, LevelSteps.outlets(level).getFirst());
+                report(
+                        node,
+                        level,
+                        power,
+                        power != Power.UNKNOWN && device instanceof Bmc bmc ? bmc.guid() : null,
+                        commandId);
             });
         }
     }
@@ -81,10 +92,14 @@ final class LevelChecks {
 
     private void report(String node, FenceLevel level, Power power, String guid, String commandId) {
         String by = life.machine.name;
-        LevelReading known = NodeFencing.of(life.world.committed().node(node)).level(level).readings().get(by);
+        LevelReading known = NodeFencing.of(life.world.committed().node(node))
+                .level(level)
+                .readings()
+                .get(by);
         if (commandId != null || known == null || known.power() != power || !Objects.equals(known.machine(), guid)) {
             Instant at = Instant.EPOCH.plusNanos(life.world.now());
-            reports.file(new FenceCheck(node, level.name(), by, level.digest(), power, guid, Duration.ZERO, "", at, commandId));
+            reports.file(new FenceCheck(
+                    node, level.name(), by, level.digest(), power, guid, Duration.ZERO, "", at, commandId));
         }
     }
 }

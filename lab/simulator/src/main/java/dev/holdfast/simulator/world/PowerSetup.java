@@ -59,16 +59,22 @@ final class PowerSetup {
     /** Tests the outlets of one node after the other. A BMC needs no test: its machine names it. */
     void testLevels() {
         runUntil.test(world.now() + FIRST_CHECKS);
-        world.settings().fencing().nodes().forEach((node, levels) -> levels.forEach(level -> {
-            if (level.name().equals(Rack.PDU)) {
-                await(this::allAreLive);
-                String id = requests.ask(new OperatorCommand.TestFencing(node, level.name()));
-                await(() -> world.committed().answered().contains(id) && isQuiet());
-                runUntil.test(world.now() + 2 * Chance.SECOND);
-            }
-            boolean used = NodeFencing.of(world.committed().node(node)).level(level).isUsable();
-            world.invariants.power(new PowerStep.Tested(node, level.name(), world.rack.leadsTo(level, world.machine(node)), used));
-        }));
+        world.settings()
+                .fencing()
+                .nodes()
+                .forEach((node, levels) -> levels.forEach(level -> {
+                    if (level.name().equals(Rack.PDU)) {
+                        await(this::allAreLive);
+                        String id = requests.ask(new OperatorCommand.TestFencing(node, level.name()));
+                        await(() -> world.committed().answered().contains(id) && isQuiet());
+                        runUntil.test(world.now() + 2 * Chance.SECOND);
+                    }
+                    boolean used = NodeFencing.of(world.committed().node(node))
+                            .level(level)
+                            .isUsable();
+                    world.invariants.power(new PowerStep.Tested(
+                            node, level.name(), world.rack.leadsTo(level, world.machine(node)), used));
+                }));
         await(this::allAreLive);
     }
 
@@ -99,7 +105,8 @@ final class PowerSetup {
     }
 
     private boolean leadOnlyToTheirNodes(Machine machine) {
-        return world.settings().fencing().levelsOf(machine.name).stream().allMatch(level -> world.rack.leadsTo(level, machine));
+        return world.settings().fencing().levelsOf(machine.name).stream()
+                .allMatch(level -> world.rack.leadsTo(level, machine));
     }
 
     private boolean isQuiet() {
@@ -108,7 +115,8 @@ final class PowerSetup {
 
     private boolean allAreLive() {
         ClusterState state = world.committed();
-        return world.settings().nodes().stream().allMatch(node -> state.node(node).isLive());
+        return world.settings().nodes().stream()
+                .allMatch(node -> state.node(node).isLive());
     }
 
     private void await(BooleanSupplier reached) {

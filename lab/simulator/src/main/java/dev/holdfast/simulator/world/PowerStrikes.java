@@ -44,14 +44,19 @@ final class PowerStrikes {
                 machine.supply.bmc.silentUntil = until;
             }
             case PDU_CONFUSED -> confuse(machine, until);
-            case OUTLET_TOUCHED -> machine.supply.switches()
-                    .forEach(each -> each.touchedAfter = chance.oneIn(3) ? 0 : chance.millis(10, chance.oneIn(4) ? 5_000 : 700));
+            case OUTLET_TOUCHED ->
+                machine.supply
+                        .switches()
+                        .forEach(each -> each.touchedAfter =
+                                chance.oneIn(3) ? 0 : chance.millis(10, chance.oneIn(4) ? 5_000 : 700));
             case ORDER_RE_READ -> {
                 if (machine.life != null && machine.life.readPowerOrdersAgain()) {
                     world.struck(fault);
                 }
             }
-            case FENCER_DIES -> world.rack.traps.add((fencer, order) -> world.in(chance.millis(0, 1_200), () -> die(chance, fencer, span)));
+            case FENCER_DIES ->
+                world.rack.traps.add(
+                        (fencer, order) -> world.in(chance.millis(0, 1_200), () -> die(chance, fencer, span)));
             case UNASKED_REPORT -> world.rack.traps.add((fencer, order) -> reportUnasked(chance, fencer, order));
             case FENCE_COMMAND -> command(chance, machine);
             case LEVEL_CHANGED -> changeLevel(chance, machine);
@@ -107,13 +112,26 @@ final class PowerStrikes {
     /** It is all but the answer: from another node, or to another order. */
     private void reportUnasked(Chance chance, Machine fencer, FenceNode order) {
         boolean otherNode = chance.oneIn(2);
-        String by = otherNode ? chance.of(world.machines.stream().filter(other -> other != fencer).toList()).name : fencer.name;
+        String by = otherNode
+                ? chance.of(world.machines.stream()
+                                .filter(other -> other != fencer)
+                                .toList())
+                        .name
+                : fencer.name;
         long number = otherNode ? order.order() : order.order() - 1;
         world.struck(Fault.UNASKED_REPORT);
         world.log.write(
                 world.log.fenceReports,
                 order.node(),
-                new FenceReport(order.node(), order.incarnation(), true, by, "off", number, order.levels().getFirst(), Duration.ZERO));
+                new FenceReport(
+                        order.node(),
+                        order.incarnation(),
+                        true,
+                        by,
+                        "off",
+                        number,
+                        order.levels().getFirst(),
+                        Duration.ZERO));
     }
 
     /** Assumed: while a wrong level is tested, its node does not lose its power by chance. So wrong ones are tested without faults. */
@@ -127,7 +145,9 @@ final class PowerStrikes {
                     case 0 -> new OperatorCommand.CheckFencing(machine.name);
                     case 1 -> new OperatorCommand.RestorePower(machine.name);
                     case 2 -> new OperatorCommand.CutPower(machine.name, !chance.oneIn(3));
-                    default -> new OperatorCommand.TestFencing(machine.name, chance.of(right).name());
+                    default ->
+                        new OperatorCommand.TestFencing(
+                                machine.name, chance.of(right).name());
                 });
     }
 
@@ -136,9 +156,11 @@ final class PowerStrikes {
         FencingSettings fencing = now.fencing();
         FenceLevel other = Rack.pdu(chance.oneIn(3) ? machine.supply.outlets : world.rack.freeOutlets(1));
         Map<String, List<FenceLevel>> nodes = new TreeMap<>(fencing.nodes());
-        nodes.computeIfPresent(machine.name, (node, levels) -> levels.stream()
-                .map(level -> level.name().equals(Rack.PDU) ? other : level)
-                .toList());
+        nodes.computeIfPresent(
+                machine.name,
+                (node, levels) -> levels.stream()
+                        .map(level -> level.name().equals(Rack.PDU) ? other : level)
+                        .toList());
         world.struck(Fault.LEVEL_CHANGED);
         FencingSettings next = new FencingSettings(fencing.patience(), fencing.powerOnAfter(), null, nodes);
         world.log.write(world.log.settings, "cluster", now.nextWithFencing(next, "simulator", "simulated"));

@@ -36,7 +36,8 @@ final class Rack {
         return kinds.stream()
                 .map(kind -> kind.equals(PDU)
                         ? pdu(machine.supply.outlets)
-                        : new FenceLevel(BMC, "fence_ipmilan", Map.of("ip", machine.name), Map.of(), List.of(), TIMEOUT))
+                        : new FenceLevel(
+                                BMC, "fence_ipmilan", Map.of("ip", machine.name), Map.of(), List.of(), TIMEOUT))
                 .toList();
     }
 
@@ -86,7 +87,8 @@ final class Rack {
     }
 
     List<PowerSwitch> switches() {
-        return Stream.<PowerSwitch>concat(outlets.values().stream(), bmcs.values().stream()).toList();
+        return Stream.<PowerSwitch>concat(outlets.values().stream(), bmcs.values().stream())
+                .toList();
     }
 
     /** Every device works again. What is off stays off. */

@@ -22,13 +22,16 @@ class FencingEndsTest {
 
     @Test
     void aWrongLevelMustNotPassAndARightOneMust() {
-        assertThatThrownBy(() -> judge.power(new PowerStep.Tested("a", "pdu", false, true))).hasMessageContaining("leads elsewhere");
-        assertThatThrownBy(() -> judge.power(new PowerStep.Tested("a", "pdu", true, false))).hasMessageContaining("is not used");
+        assertThatThrownBy(() -> judge.power(new PowerStep.Tested("a", "pdu", false, true)))
+                .hasMessageContaining("leads elsewhere");
+        assertThatThrownBy(() -> judge.power(new PowerStep.Tested("a", "pdu", true, false)))
+                .hasMessageContaining("is not used");
     }
 
     @Test
     void aNodeMayStayOffOnlyIfTheLogSaysWhy() {
-        assertThatCode(() -> settleWithNodeOff(CUT.withLeftOff("it was switched off by hand"))).doesNotThrowAnyException();
+        assertThatCode(() -> settleWithNodeOff(CUT.withLeftOff("it was switched off by hand")))
+                .doesNotThrowAnyException();
         assertThatThrownBy(() -> settleWithNodeOff(CUT)).hasMessageContaining("does not come to the end");
         assertThatThrownBy(() -> settleWithNodeOff(null)).hasMessage("a stays off, and nobody says so");
     }

@@ -25,7 +25,8 @@ class LyingLevelTest {
 
     @Test
     void aNodeThatIsFencedFalselyEndsItsGuests() {
-        List<Simulation.Result> results = runs(Parts.REAL, Budget.seeds(4, 2_000)).toList();
+        List<Simulation.Result> results =
+                runs(Parts.REAL, Budget.seeds(4, 2_000)).toList();
 
         assertThat(results).extracting(Simulation.Result::violation).containsOnlyNulls();
         assertThat(results).anyMatch(result -> result.coverage().rules().containsKey("OWN_FENCE"));
@@ -43,7 +44,8 @@ class LyingLevelTest {
 
     private static Stream<Simulation.Result> runs(Parts parts, long seeds) {
         return LongStream.range(FIRST_SEED, FIRST_SEED + seeds)
-                .mapToObj(seed -> new Simulation.Order(seed, 3, FAULTS, parts, Set.of(), Simulation.Fencing.POWER_THAT_MAY_LIE))
+                .mapToObj(seed ->
+                        new Simulation.Order(seed, 3, FAULTS, parts, Set.of(), Simulation.Fencing.POWER_THAT_MAY_LIE))
                 .map(order -> Simulation.run(order, Story.untold()));
     }
 }

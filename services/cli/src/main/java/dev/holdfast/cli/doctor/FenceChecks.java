@@ -29,11 +29,18 @@ final class FenceChecks {
 
     private static Check levels(String node, List<LevelRow> rows) {
         if (!rows.getFirst().isSet()) {
-            return Check.note(NAME, node, "no level is set: only its silence fences it", "add one with './holdfast fence set FILE'");
+            return Check.note(
+                    NAME,
+                    node,
+                    "no level is set: only its silence fences it",
+                    "add one with './holdfast fence set FILE'");
         }
         String measured = rows.stream()
-                .map(row -> row.level().name() + (row.works() ? " is used" : " is not used: " + row.whyNot())
-                        + (row.works() && !row.failures().isEmpty() ? ", but " + String.join("; ", row.failures()) : ""))
+                .map(row -> row.level().name()
+                        + (row.works() ? " is used" : " is not used: " + row.whyNot())
+                        + (row.works() && !row.failures().isEmpty()
+                                ? ", but " + String.join("; ", row.failures())
+                                : ""))
                 .collect(Collectors.joining("; "));
         return rows.stream().allMatch(row -> row.works() && row.failures().isEmpty())
                 ? Check.ok(NAME, node, measured, LIMIT)

@@ -65,12 +65,15 @@ public final class GapCommand extends Verb {
         if (screen.format() == OutputFormat.TEXT) {
             Timing present = state.settings().timing();
             screen.line(measured.words());
-            screen.line("'./holdfast settings set --profile quick' gives a lease of " + DurationText.of(lease) + ". In force: profile "
-                    + present.profile() + ", lease " + DurationText.of(present.lease()));
+            screen.line("'./holdfast settings set --profile quick' gives a lease of " + DurationText.of(lease)
+                    + ". In force: profile " + present.profile() + ", lease " + DurationText.of(present.lease()));
         }
     }
 
     private static Fields fields(VoterLoss loss) {
-        return Fields.of("node", loss.node()).and("gap", loss.gap()).and("rehearsed", loss.rehearsed()).and("offset", loss.offset());
+        return Fields.of("node", loss.node())
+                .and("gap", loss.gap())
+                .and("rehearsed", loss.rehearsed())
+                .and("offset", loss.offset());
     }
 }

@@ -50,7 +50,8 @@ final class LossRehearsal {
         stage.ask(new DrillNode(node, null));
         stage.say("waiting until " + node + " holds every role");
         if (!stage.await(state -> isReady(state, node), GATHERED_WITHIN)) {
-            throw Failure.failed(node + " does not hold every role after " + GATHERED_WITHIN.toMinutes() + " min, or the cluster is not "
+            throw Failure.failed(node + " does not hold every role after " + GATHERED_WITHIN.toMinutes()
+                    + " min, or the cluster is not "
                     + "well. See './holdfast status' and './holdfast events', then try again");
         }
         ClusterState before = stage.state();
@@ -58,41 +59,56 @@ final class LossRehearsal {
             byHand(node);
         } else {
             Duration within = before.settings().timing().silenceUntilFenced().plus(RECOVERED_WITHIN);
-            List<String> faults = new PullDrill(stage, cluster, null, within).pull(node, true).faults();
+            List<String> faults =
+                    new PullDrill(stage, cluster, null, within).pull(node, true).faults();
             if (!faults.isEmpty()) {
                 throw Failure.failed(String.join("; ", faults));
             }
         }
         return GapRules.losses(stage.state()).stream()
-                .filter(loss -> loss.rehearsed() && loss.node().equals(node) && !GapRules.losses(before).contains(loss))
+                .filter(loss -> loss.rehearsed()
+                        && loss.node().equals(node)
+                        && !GapRules.losses(before).contains(loss))
                 .findFirst()
-                .orElseThrow(() -> Failure.failed("the loss of " + node + " does not count: it did not hold every role at its last "
-                        + "heartbeat, the log did not stand still, or another voter was lost too. See './holdfast events'"));
+                .orElseThrow(() -> Failure.failed(
+                        "the loss of " + node + " does not count: it did not hold every role at its last "
+                                + "heartbeat, the log did not stand still, or another voter was lost too. "
+                                + "See './holdfast events'"));
     }
 
     private String awaitLeader() {
         stage.say("waiting until all voters are in sync and the controller leads the log");
         String[] leader = {null};
-        boolean found = stage.await(state -> {
-            leader[0] = holder(state, roles -> roles.controller() && roles.leadsLog());
-            return leader[0] != null;
-        }, READY_WITHIN);
+        boolean found = stage.await(
+                state -> {
+                    leader[0] = holder(state, roles -> roles.controller() && roles.leadsLog());
+                    return leader[0] != null;
+                },
+                READY_WITHIN);
         if (!found) {
-            throw Failure.failed("after " + READY_WITHIN.toMinutes() + " min the voters are not all live and in sync, or the controller "
+            throw Failure.failed("after " + READY_WITHIN.toMinutes()
+                    + " min the voters are not all live and in sync, or the controller "
                     + "does not lead the log. See './holdfast status'");
         }
         return leader[0];
     }
 
     private boolean isReady(ClusterState state, String node) {
-        return node.equals(holder(state, NodeRoles::holdsAll)) && DrillRule.againstPulling(state, state.node(node), null).isEmpty();
+        return node.equals(holder(state, NodeRoles::holdsAll))
+                && DrillRule.againstPulling(state, state.node(node), null).isEmpty();
     }
 
     /** Null also while a voter is not live and in sync. */
     private String holder(ClusterState state, Predicate<NodeRoles> role) {
         Map<String, NodeRoles> named = rolesOfLiveVoters(state, LastBeats.read(stage.access()));
-        boolean well = named.size() == state.settings().voters().size() && named.values().stream().allMatch(NodeRoles::inSync);
-        return well ? named.keySet().stream().filter(voter -> role.test(named.get(voter))).findFirst().orElse(null) : null;
+        boolean well = named.size() == state.settings().voters().size()
+                && named.values().stream().allMatch(NodeRoles::inSync);
+        return well
+                ? named.keySet().stream()
+                        .filter(voter -> role.test(named.get(voter)))
+                        .findFirst()
+                        .orElse(null)
+                : null;
     }
 
     /** Of those whose last heartbeat names them. */
@@ -100,18 +116,22 @@ final class LossRehearsal {
         Map<String, NodeRoles> named = new TreeMap<>();
         state.settings().voters().stream()
                 .filter(voter -> state.node(voter).isLive())
-                .forEach(voter -> beats.of(voter).map(last -> last.beat().roles()).ifPresent(roles -> named.put(voter, roles)));
+                .forEach(voter ->
+                        beats.of(voter).map(last -> last.beat().roles()).ifPresent(roles -> named.put(voter, roles)));
         return named;
     }
 
     private void byHand(String node) {
-        stage.say("Pull the power plug of " + node + " now, within " + BY_HAND_WITHIN.toMinutes() + " min. Do not shut it down");
+        stage.say("Pull the power plug of " + node + " now, within " + BY_HAND_WITHIN.toMinutes()
+                + " min. Do not shut it down");
         if (!stage.await(state -> state.node(node).liveness() == Liveness.FENCED, BY_HAND_WITHIN)) {
-            throw Failure.failed(node + " was not fenced within " + BY_HAND_WITHIN.toMinutes() + " min. Nothing was measured");
+            throw Failure.failed(
+                    node + " was not fenced within " + BY_HAND_WITHIN.toMinutes() + " min. Nothing was measured");
         }
         stage.say(node + " is fenced. Switch it on again");
         if (!stage.await(state -> state.node(node).isLive(), BACK_WITHIN)) {
-            throw Failure.failed(node + " is not back after " + BACK_WITHIN.toMinutes() + " min. See './holdfast settings gap' for the result");
+            throw Failure.failed(node + " is not back after " + BACK_WITHIN.toMinutes()
+                    + " min. See './holdfast settings gap' for the result");
         }
     }
 }

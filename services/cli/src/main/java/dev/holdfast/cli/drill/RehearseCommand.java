@@ -39,7 +39,11 @@ import picocli.CommandLine.Option;
         })
 public final class RehearseCommand extends Verb {
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "1", description = "How many losses, 1 to 10. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "How many losses, 1 to 10. Default: ${DEFAULT-VALUE}")
     private int runs;
 
     @Option(names = "--yes", description = "Confirm. The outage and the data loss of the node's guests are real.")
@@ -51,7 +55,8 @@ public final class RehearseCommand extends Verb {
     @Override
     public Integer call() {
         if (runs < 1 || runs > GapState.KEPT) {
-            throw Failure.badInput("--runs is " + runs + "; it must be 1 to " + GapState.KEPT + ". Profile quick needs " + MeasuredGap.ENOUGH);
+            throw Failure.badInput("--runs is " + runs + "; it must be 1 to " + GapState.KEPT + ". Profile quick needs "
+                    + MeasuredGap.ENOUGH);
         }
         if (!yes) {
             throw Failure.badInput("nothing was done. Add --yes to take the power from the controller's node");
@@ -60,11 +65,13 @@ public final class RehearseCommand extends Verb {
         try (ClusterAccess access = access()) {
             SettingsReader reader = new SettingsReader(access);
             requireRoles(reader.state(), LastBeats.read(access));
-            Operator operator = new Operator(access, change.who(), GapRules.REHEARSAL + ", " + change.why(), change.timeout());
+            Operator operator =
+                    new Operator(access, change.who(), GapRules.REHEARSAL + ", " + change.why(), change.timeout());
             LossRehearsal rehearsal = new LossRehearsal(new Stage(access, operator, screen()::progress), local);
             for (int run = 1; run <= runs; run++) {
                 VoterLoss loss = rehearsal.run();
-                screen().progress("run " + run + " of " + runs + ": the log stood still for " + DurationText.of(loss.gap()));
+                screen().progress("run " + run + " of " + runs + ": the log stood still for "
+                        + DurationText.of(loss.gap()));
             }
             GapCommand.show(screen(), reader.state());
             return ExitCode.OK;
@@ -73,9 +80,12 @@ public final class RehearseCommand extends Verb {
 
     private static void requireRoles(ClusterState state, LastBeats beats) {
         Set<String> naming = LossRehearsal.rolesOfLiveVoters(state, beats).keySet();
-        List<String> others = state.settings().voters().stream().filter(voter -> !naming.contains(voter)).toList();
+        List<String> others = state.settings().voters().stream()
+                .filter(voter -> !naming.contains(voter))
+                .toList();
         if (!others.isEmpty()) {
-            throw Failure.failed("the roles of " + String.join(", ", others) + " are not known. Every voter must be live and run all its "
+            throw Failure.failed("the roles of " + String.join(", ", others)
+                    + " are not known. Every voter must be live and run all its "
                     + "services in one process. After an upgrade, run './holdfast schemas register' first");
         }
     }

@@ -30,7 +30,8 @@ record CheckRound(ClusterState before, List<String> nodes) {
     Duration longest() {
         return nodes.stream()
                 .flatMap(node -> before.settings().fencing().levelsOf(node).stream())
-                .map(level -> level.timeout().multipliedBy(LevelSteps.outlets(level).size() + 1L))
+                .map(level ->
+                        level.timeout().multipliedBy(LevelSteps.outlets(level).size() + 1L))
                 .reduce(TRAVEL, Duration::plus);
     }
 
@@ -40,7 +41,9 @@ record CheckRound(ClusterState before, List<String> nodes) {
         for (LevelRow row : all(now)) {
             // A node's own word on its BMC may make the level tested.
             now.settings().nodes().stream()
-                    .filter(reader -> row.isSet() && (!reader.equals(row.node()) || AgentFamily.isIpmi(row.level().agent())))
+                    .filter(reader -> row.isSet()
+                            && (!reader.equals(row.node())
+                                    || AgentFamily.isIpmi(row.level().agent())))
                     .filter(reader -> now.node(reader).isLive() && !isNew(row, reader))
                     .forEach(awaited::add);
         }
@@ -49,7 +52,9 @@ record CheckRound(ClusterState before, List<String> nodes) {
 
     /** With the new readings only. A live node that gave none counts as one that failed. */
     List<LevelRow> rows(ClusterState now) {
-        return all(now).stream().map(row -> row.isSet() ? row.withReadings(fresh(row, now)) : row).toList();
+        return all(now).stream()
+                .map(row -> row.isSet() ? row.withReadings(fresh(row, now)) : row)
+                .toList();
     }
 
     private Map<String, LevelReading> fresh(LevelRow row, ClusterState now) {
@@ -66,11 +71,17 @@ record CheckRound(ClusterState before, List<String> nodes) {
     }
 
     private List<LevelRow> all(ClusterState now) {
-        return nodes.stream().flatMap(node -> LevelRow.of(now.settings(), now.node(node)).stream()).toList();
+        return nodes.stream()
+                .flatMap(node -> LevelRow.of(now.settings(), now.node(node)).stream())
+                .toList();
     }
 
     private boolean isNew(LevelRow row, String reader) {
         LevelReading reading = row.state().readings().get(reader);
-        return reading != null && !reading.equals(NodeFencing.of(before.node(row.node())).level(row.level()).readings().get(reader));
+        return reading != null
+                && !reading.equals(NodeFencing.of(before.node(row.node()))
+                        .level(row.level())
+                        .readings()
+                        .get(reader));
     }
 }

@@ -38,15 +38,21 @@ record Equipment(String node, boolean answers, Map<String, AgentMetadata> agents
                     : "cannot list its secrets: " + secrets.get().text();
             return new Equipment(node, true, Map.of(), List.of(node + ": " + why));
         }
-        Set<String> lacks = new LinkedHashSet<>(missingSecrets(node, fencing, secrets.get().text().lines().toList()));
+        Set<String> lacks = new LinkedHashSet<>(
+                missingSecrets(node, fencing, secrets.get().text().lines().toList()));
         Map<String, AgentMetadata> agents = new TreeMap<>();
         boolean answers = true;
         for (Map.Entry<String, List<FenceLevel>> use : byAgent(fencing).entrySet()) {
             Optional<NodeHttp.Answer> answer = get.apply("/fencing/agents/" + use.getKey());
             answers &= answer.isPresent();
-            answer.flatMap(said -> metadata(said, use.getValue(), lacks)).ifPresent(metadata -> agents.put(use.getKey(), metadata));
+            answer.flatMap(said -> metadata(said, use.getValue(), lacks))
+                    .ifPresent(metadata -> agents.put(use.getKey(), metadata));
         }
-        return new Equipment(node, answers, agents, lacks.stream().map(lack -> node + ": " + lack).toList());
+        return new Equipment(
+                node,
+                answers,
+                agents,
+                lacks.stream().map(lack -> node + ": " + lack).toList());
     }
 
     private static Map<String, List<FenceLevel>> byAgent(FencingSettings fencing) {
@@ -66,7 +72,8 @@ record Equipment(String node, boolean answers, Map<String, AgentMetadata> agents
                 .toList();
     }
 
-    private static Optional<AgentMetadata> metadata(NodeHttp.Answer answer, List<FenceLevel> levels, Set<String> lacks) {
+    private static Optional<AgentMetadata> metadata(
+            NodeHttp.Answer answer, List<FenceLevel> levels, Set<String> lacks) {
         String agent = levels.getFirst().agent();
         if (answer.status() != OK) {
             lacks.add(answer.text());

@@ -54,8 +54,11 @@ public final class FenceCheckCommand extends FenceVerb {
             StateReader reader = new StateReader(access);
             ClusterState before = stateOf(reader);
             FencingSettings fencing = fencingOf(before);
-            CheckRound round = new CheckRound(before, node == null ? before.settings().nodes() : List.of(node));
-            List<String> withLevels = round.nodes().stream().filter(each -> !fencing.levelsOf(each).isEmpty()).toList();
+            CheckRound round =
+                    new CheckRound(before, node == null ? before.settings().nodes() : List.of(node));
+            List<String> withLevels = round.nodes().stream()
+                    .filter(each -> !fencing.levelsOf(each).isEmpty())
+                    .toList();
             for (String each : withLevels) {
                 Operator.Answer answer = change.operator(access).ask(new OperatorCommand.CheckFencing(each));
                 if (!answer.accepted()) {
@@ -65,9 +68,14 @@ public final class FenceCheckCommand extends FenceVerb {
             ClusterState now = await(round, reader);
             List<LevelRow> rows = round.rows(now);
             screen().list(LevelLines.listing(now.settings(), Instant.now()), rows);
-            rows.forEach(row -> row.failures().forEach(failure ->
-                    screen().progress(row.level().name() + " of " + row.node() + " cannot be read by " + failure)));
-            NearMisses.warnings(scrapes(now), withLevels, fencing.patienceFor(now.settings().timing())).forEach(screen()::progress);
+            rows.forEach(row -> row.failures()
+                    .forEach(failure -> screen().progress(
+                                    row.level().name() + " of " + row.node() + " cannot be read by " + failure)));
+            NearMisses.warnings(
+                            scrapes(now),
+                            withLevels,
+                            fencing.patienceFor(now.settings().timing()))
+                    .forEach(screen()::progress);
             return rows.stream().anyMatch(row -> isWrong(row, now)) ? ExitCode.FAILED : ExitCode.OK;
         }
     }
@@ -92,7 +100,10 @@ public final class FenceCheckCommand extends FenceVerb {
     private static boolean isWrong(LevelRow row, ClusterState now) {
         boolean isOffButLive = now.node(row.node()).isLive()
                 && row.readings().values().stream().anyMatch(reading -> reading.power() == Power.OFF);
-        return row.isSet() && (!row.failures().isEmpty() || isOffButLive || !row.state().isTested() && row.state().needsTest());
+        return row.isSet()
+                && (!row.failures().isEmpty()
+                        || isOffButLive
+                        || !row.state().isTested() && row.state().needsTest());
     }
 
     private List<String> scrapes(ClusterState state) {

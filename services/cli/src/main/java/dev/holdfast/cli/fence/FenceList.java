@@ -37,8 +37,10 @@ public final class FenceList extends FenceVerb {
             ClusterSettings settings = state.settings();
             List<NodeState> nodes = settings.nodes().stream().map(state::node).toList();
             screen().list(
-                    LevelLines.listing(settings, Instant.now()),
-                    nodes.stream().flatMap(node -> LevelRow.of(settings, node).stream()).toList());
+                            LevelLines.listing(settings, Instant.now()),
+                            nodes.stream()
+                                    .flatMap(node -> LevelRow.of(settings, node).stream())
+                                    .toList());
             if (screen().format() == OutputFormat.TEXT) {
                 screen().line(PowerWords.sentence(settings));
                 nodes.stream()

@@ -29,7 +29,9 @@ public final class FenceOff extends FenceVerb {
     @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
     private String node;
 
-    @Option(names = "--with-guests", description = "Also if guests run there. They fail over, and lose what was not replicated.")
+    @Option(
+            names = "--with-guests",
+            description = "Also if guests run there. They fail over, and lose what was not replicated.")
     private boolean withGuests;
 
     @Option(

@@ -42,12 +42,14 @@ public final class FenceSecret extends Verb {
     @Override
     public Integer call() {
         if (!FenceSecrets.isName(name)) {
-            throw Failure.badInput("NAME must be up to 63 letters, digits, - and _. Give the name here, not the password");
+            throw Failure.badInput(
+                    "NAME must be up to 63 letters, digits, - and _. Give the name here, not the password");
         }
         ClusterFolder folder = new ClusterFolder(isAnywhere() || NodeHere.find().isEmpty() ? data() : NodeHere.FOLDERS);
         Map<String, ReceiversFile> here = ReceiversFile.onThisMachine(config(), folder);
         if (here.isEmpty()) {
-            throw Failure.failed("no node's folder is in " + folder.root() + ". Run the command on the machine of each node");
+            throw Failure.failed(
+                    "no node's folder is in " + folder.root() + ". Run the command on the machine of each node");
         }
         Console console = System.console();
         String value = console != null && console.isTerminal() ? typed(console) : piped(System.in);
@@ -55,11 +57,17 @@ public final class FenceSecret extends Verb {
             throw Failure.badInput(why);
         });
         here.keySet().forEach(node -> write(FenceSecrets.of(folder.node(node)), value));
-        List<String> elsewhere = config().nodes().stream().filter(node -> !here.containsKey(node)).toList();
+        List<String> elsewhere = config().nodes().stream()
+                .filter(node -> !here.containsKey(node))
+                .toList();
         screen().result(
-                "Stored secret " + name + " on " + String.join(", ", here.keySet()) + "."
-                        + (elsewhere.isEmpty() ? "" : " Run the same command on " + String.join(", ", elsewhere) + "."),
-                Fields.of("secret", name).and("installed", List.copyOf(here.keySet())).and("elsewhere", elsewhere));
+                        "Stored secret " + name + " on " + String.join(", ", here.keySet()) + "."
+                                + (elsewhere.isEmpty()
+                                        ? ""
+                                        : " Run the same command on " + String.join(", ", elsewhere) + "."),
+                        Fields.of("secret", name)
+                                .and("installed", List.copyOf(here.keySet()))
+                                .and("elsewhere", elsewhere));
         return ExitCode.OK;
     }
 
@@ -87,8 +95,8 @@ public final class FenceSecret extends Verb {
         try {
             secrets.write(name, value);
         } catch (IOException unwritable) {
-            throw Failure.failed(
-                    "cannot write " + secrets.file(name) + ": " + Reason.of(unwritable) + ". Repeat the command as the node's user");
+            throw Failure.failed("cannot write " + secrets.file(name) + ": " + Reason.of(unwritable)
+                    + ". Repeat the command as the node's user");
         }
     }
 }

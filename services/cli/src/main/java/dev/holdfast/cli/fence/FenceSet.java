@@ -69,8 +69,9 @@ public final class FenceSet extends FenceVerb {
             List<String> problems = new ArrayList<>(file.problems());
             nodes.forEach(node -> problems.addAll(lacks(node, state)));
             if (!access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next)) {
-                problems.add("the cluster still uses the previous release's schemas, which have no power fencing. When all nodes "
-                        + "run this release, run './holdfast schemas register' and try again");
+                problems.add(
+                        "the cluster still uses the previous release's schemas, which have no power fencing. When all nodes "
+                                + "run this release, run './holdfast schemas register' and try again");
             }
             if (!problems.isEmpty()) {
                 return refused(problems, file.settings().isEmpty() ? ExitCode.USAGE : ExitCode.FAILED);
@@ -85,7 +86,8 @@ public final class FenceSet extends FenceVerb {
         try (NodeHttp http = new NodeHttp()) {
             List<CompletableFuture<Equipment>> asked = next.nodes().stream()
                     .map(node -> CompletableFuture.supplyAsync(
-                            () -> Equipment.of(node, next.fencing(), route -> http.get(config.addressOf(node), route, ANSWER)),
+                            () -> Equipment.of(
+                                    node, next.fencing(), route -> http.get(config.addressOf(node), route, ANSWER)),
                             Thread::startVirtualThread))
                     .toList();
             return asked.stream().map(CompletableFuture::join).toList();
@@ -98,9 +100,11 @@ public final class FenceSet extends FenceVerb {
             return node.lacks();
         }
         if (state.node(node.node()).isLive()) {
-            return List.of(node.node() + ": is live, but does not answer on port " + Ports.HTTP + ". Run './holdfast doctor'");
+            return List.of(
+                    node.node() + ": is live, but does not answer on port " + Ports.HTTP + ". Run './holdfast doctor'");
         }
-        screen().progress("Warning: " + node.node() + " is not live and was not checked. When it is back, run './holdfast fence check'.");
+        screen().progress("Warning: " + node.node()
+                + " is not live and was not checked. When it is back, run './holdfast fence check'.");
         return List.of();
     }
 
@@ -113,7 +117,10 @@ public final class FenceSet extends FenceVerb {
         } else if (check) {
             String refusal = SettingsRule.refusalOf(state, next);
             answer = new Operator.Answer(
-                    null, "cluster", refusal == null, refusal == null ? "would be accepted as version " + next.version() : refusal);
+                    null,
+                    "cluster",
+                    refusal == null,
+                    refusal == null ? "would be accepted as version " + next.version() : refusal);
         } else {
             answer = put(access, change, next);
         }
@@ -123,8 +130,11 @@ public final class FenceSet extends FenceVerb {
         List<String> lines = new ArrayList<>(changes);
         lines.addAll(List.of(PowerWords.sentence(next), answer.text()));
         screen().result(
-                String.join("\n", lines),
-                Fields.of("accepted", true).and("check", check).and("answer", answer.text()).and("changes", changes));
+                        String.join("\n", lines),
+                        Fields.of("accepted", true)
+                                .and("check", check)
+                                .and("answer", answer.text())
+                                .and("changes", changes));
         if (!check && !changes.isEmpty()) {
             screen().progress("Next: ./holdfast fence check");
         }
@@ -135,7 +145,11 @@ public final class FenceSet extends FenceVerb {
     private int refused(List<String> problems, int exitCode) {
         if (screen().isJson()) {
             screen().result(
-                    "", Fields.of("accepted", false).and("check", check).and("answer", problems.getFirst()).and("problems", problems));
+                            "",
+                            Fields.of("accepted", false)
+                                    .and("check", check)
+                                    .and("answer", problems.getFirst())
+                                    .and("problems", problems));
         } else {
             problems.forEach(screen()::progress);
             screen().progress("holdfast: nothing was changed");

@@ -50,12 +50,14 @@ public final class FenceTestCommand extends FenceVerb {
     public Integer call() {
         knownNode(node);
         try (ClusterAccess access = access()) {
-            List<String> names = levelsOf(stateOf(new StateReader(access)), node).stream().map(FenceLevel::name).toList();
+            List<String> names = levelsOf(stateOf(new StateReader(access)), node).stream()
+                    .map(FenceLevel::name)
+                    .toList();
             String chosen = names.stream()
                     .filter(name -> level == null || name.equalsIgnoreCase(level))
                     .findFirst()
-                    .orElseThrow(() ->
-                            Failure.badInput("--level '" + level + "': the levels of " + node + " are " + String.join(", ", names)));
+                    .orElseThrow(() -> Failure.badInput(
+                            "--level '" + level + "': the levels of " + node + " are " + String.join(", ", names)));
             return follow(access, change, new OperatorCommand.TestFencing(node, chosen), wait);
         }
     }

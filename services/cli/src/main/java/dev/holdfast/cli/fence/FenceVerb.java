@@ -31,13 +31,15 @@ abstract class FenceVerb extends Verb {
         return reader.read()
                 .map(PresentState::state)
                 .filter(state -> state.settings() != null)
-                .orElseThrow(() -> Failure.noAnswer("the cluster is still starting and has no settings yet. Try again in a few seconds"));
+                .orElseThrow(() -> Failure.noAnswer(
+                        "the cluster is still starting and has no settings yet. Try again in a few seconds"));
     }
 
     /** @throws Failure if power fencing is off */
     static FencingSettings fencingOf(ClusterState state) {
         if (state.settings().fencing() == null) {
-            throw Failure.failed("power fencing is off. Turn it on with './holdfast fence set FILE'; see " + FencingFile.EXAMPLE);
+            throw Failure.failed(
+                    "power fencing is off. Turn it on with './holdfast fence set FILE'; see " + FencingFile.EXAMPLE);
         }
         return state.settings().fencing();
     }
@@ -46,7 +48,8 @@ abstract class FenceVerb extends Verb {
     static List<FenceLevel> levelsOf(ClusterState state, String node) {
         List<FenceLevel> levels = fencingOf(state).levelsOf(node);
         if (levels.isEmpty()) {
-            throw Failure.failed(node + " has no fence level. Add one to the file, and run './holdfast fence set FILE'");
+            throw Failure.failed(
+                    node + " has no fence level. Add one to the file, and run './holdfast fence set FILE'");
         }
         return levels;
     }
@@ -67,8 +70,11 @@ abstract class FenceVerb extends Verb {
     /** Asks for a change of a node's power, and shows each step until it is over. Returns the exit code. */
     final int follow(ClusterAccess access, Change change, OperatorCommand.FenceRequest request, Duration within) {
         if (!(request instanceof OperatorCommand.RestorePower)
-                && NodeHere.find().filter(here -> here.node().equals(request.node())).isPresent()) {
-            screen().progress("This command runs on " + request.node() + " and ends with its power. The cluster goes on without it.");
+                && NodeHere.find()
+                        .filter(here -> here.node().equals(request.node()))
+                        .isPresent()) {
+            screen().progress("This command runs on " + request.node()
+                    + " and ends with its power. The cluster goes on without it.");
         }
         try (Timeline events = Timeline.fromNow(access)) {
             Operator.Answer answer = change.operator(access).askAsThingsStand(request);

@@ -69,15 +69,18 @@ final class FollowedPower {
 
     private void ofTest(NodeEvent event, Duration after) {
         switch (event) {
-            case FenceEvent.FenceTestBegun begun when begun.commandId().equals(answer.id()) -> {
+            case FenceEvent.FenceTestBegun begun
+            when begun.commandId().equals(answer.id()) -> {
                 level = begun.level();
                 stage = FenceTestStage.MOVING;
             }
-            case FenceEvent.FenceTestAdvanced advanced when advanced.commandId().equals(answer.id()) -> {
+            case FenceEvent.FenceTestAdvanced advanced
+            when advanced.commandId().equals(answer.id()) -> {
                 stage = advanced.stage();
                 step(event, after);
             }
-            case FenceEvent.FenceTestEnded ended when ended.commandId().equals(answer.id()) -> 
+            case FenceEvent.FenceTestEnded ended
+            when ended.commandId().equals(answer.id()) ->
                 end(ended.passed(), ended.passed() ? ended.result() : ended.summary());
             case FenceEvent.FencingWithdrawn _, NodeEvent.NodeJoined _ -> step(event, after);
             case FenceEvent.PowerRestored restored when !restored.on() -> step(event, after);
@@ -90,19 +93,29 @@ final class FollowedPower {
             case FenceEvent.FenceNode _, FenceEvent.FencingWithdrawn _ -> step(event, after);
             case FenceEvent.PowerReadOff off -> {
                 level = off.level();
-                end(true, off.summary() + " in " + Span.of(off.took()) + ". It stays off until: ./holdfast fence on " + off.node());
+                end(
+                        true,
+                        off.summary() + " in " + Span.of(off.took()) + ". It stays off until: ./holdfast fence on "
+                                + off.node());
             }
             case FenceEvent.PowerLeftOff left ->
-                end(false, "the power of " + left.node() + " was not read as off: " + left.reason()
-                        + ". An outlet may be off all the same; './holdfast fence on " + left.node() + "' switches all on");
+                end(
+                        false,
+                        "the power of " + left.node() + " was not read as off: " + left.reason()
+                                + ". An outlet may be off all the same; './holdfast fence on " + left.node()
+                                + "' switches all on");
             default -> {}
         }
     }
 
     private void ofRestore(NodeEvent event, Duration after) {
         switch (event) {
-            case FenceEvent.PowerRestored restored when restored.on() ->
-                end(true, restored.node() + " is switched on by " + restored.by() + ". See it join with: ./holdfast status");
+            case FenceEvent.PowerRestored restored
+            when restored.on() ->
+                end(
+                        true,
+                        restored.node() + " is switched on by " + restored.by()
+                                + ". See it join with: ./holdfast status");
             case FenceEvent.PowerOnNode _, FenceEvent.PowerRestored _ -> step(event, after);
             case FenceEvent.PowerLeftOff left -> end(false, left.summary());
             default -> {}
@@ -117,7 +130,9 @@ final class FollowedPower {
 
     private void step(Event event, Duration after) {
         if (steps.size() < MOST_STEPS) {
-            steps.add(Fields.of("type", event.getClass().getSimpleName()).and("afterMs", after).and("summary", event.summary()));
+            steps.add(Fields.of("type", event.getClass().getSimpleName())
+                    .and("afterMs", after)
+                    .and("summary", event.summary()));
         }
         say(event.summary(), after);
     }
@@ -137,7 +152,8 @@ final class FollowedPower {
         boolean isWell = isOver() && succeeded;
         String text = isOver()
                 ? result
-                : "no result after " + Span.of(after) + ", and the request stands. Follow it with: ./holdfast events --follow --node "
+                : "no result after " + Span.of(after)
+                        + ", and the request stands. Follow it with: ./holdfast events --follow --node "
                         + request.node();
         if (isWell || screen.isJson()) {
             screen.result(

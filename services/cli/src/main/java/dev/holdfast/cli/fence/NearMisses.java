@@ -21,14 +21,18 @@ final class NearMisses {
      */
     static List<String> warnings(List<String> scrapes, List<String> nodes, Duration patience) {
         Map<String, Duration> longest = new TreeMap<>();
-        scrapes.stream().flatMap(text -> SERIES.matcher(text).results()).forEach(series -> longest.merge(
-                series.group(1),
-                Duration.ofMillis(Math.round(Double.parseDouble(series.group(2)) * 1000)),
-                (one, other) -> one.compareTo(other) > 0 ? one : other));
+        scrapes.stream()
+                .flatMap(text -> SERIES.matcher(text).results())
+                .forEach(series -> longest.merge(
+                        series.group(1),
+                        Duration.ofMillis(Math.round(Double.parseDouble(series.group(2)) * 1000)),
+                        (one, other) -> one.compareTo(other) > 0 ? one : other));
         return longest.entrySet().stream()
-                .filter(node -> nodes.contains(node.getKey()) && node.getValue().multipliedBy(2).compareTo(patience) > 0)
-                .map(node -> "Warning: within the last 24 h, " + node.getKey() + " was silent for " + Span.of(node.getValue())
-                        + " and came back. That is over half of patience (" + Span.of(patience) + "). Find the cause, or raise patience.")
+                .filter(node -> nodes.contains(node.getKey())
+                        && node.getValue().multipliedBy(2).compareTo(patience) > 0)
+                .map(node -> "Warning: within the last 24 h, " + node.getKey() + " was silent for "
+                        + Span.of(node.getValue()) + " and came back. That is over half of patience ("
+                        + Span.of(patience) + "). Find the cause, or raise patience.")
                 .toList();
     }
 }

@@ -64,7 +64,12 @@ final class WatchdogTestCommand extends Verb {
                 return Change.show(screen(), answer);
             }
             say(answer.text());
-            if (!Waiting.until(() -> look(access).filter(state -> isOver(state, answer.id())).isPresent(), within, BETWEEN_LOOKS)) {
+            if (!Waiting.until(
+                    () -> look(access)
+                            .filter(state -> isOver(state, answer.id()))
+                            .isPresent(),
+                    within,
+                    BETWEEN_LOOKS)) {
                 throw Failure.noAnswer("the test of " + node + " has no result after " + DurationText.of(within)
                         + ". It goes on, and './holdfast doctor' will show the result");
             }
@@ -91,9 +96,13 @@ final class WatchdogTestCommand extends Verb {
         if (commandId.equals(watchdog.ended())) {
             outcome = watchdog;
         } else if (watchdog.trial() != null && !watchdog.trial().ordered()) {
-            say(node + ": guests that still have to move: " + state.guestsOn(node).size());
+            say(node + ": guests that still have to move: "
+                    + state.guestsOn(node).size());
         } else if (watchdog.trial() != null) {
-            say(node + (tested.isLive() ? " runs no guests and stops feeding the device" : " is silent; waiting for it to boot"));
+            say(node
+                    + (tested.isLive()
+                            ? " runs no guests and stops feeding the device"
+                            : " is silent; waiting for it to boot"));
         }
         return outcome != null;
     }
@@ -104,11 +113,11 @@ final class WatchdogTestCommand extends Verb {
         String result = judged ? outcome.verdict().result() : outcome.abandoned();
         String verdict = passed ? "passed" : judged ? "refused" : "no result";
         screen().result(
-                PlainText.line("watchdog of " + node + ": " + verdict + ": " + result),
-                Fields.of("node", node)
-                        .and("device", judged ? outcome.verdict().device() : null)
-                        .and("verdict", verdict)
-                        .and("result", result));
+                        PlainText.line("watchdog of " + node + ": " + verdict + ": " + result),
+                        Fields.of("node", node)
+                                .and("device", judged ? outcome.verdict().device() : null)
+                                .and("verdict", verdict)
+                                .and("result", result));
         return passed ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -47,17 +47,23 @@ class FencedByAgentTest {
         List<byte[]> values = new ArrayList<>();
         ScriptedRun run = new ScriptedRun(
                 new Setting(
-                        List.of("a", "b", "c"), Timing.DEFAULT, ClusterSettings.COLD_START_WAIT, "c", 1,
+                        List.of("a", "b", "c"),
+                        Timing.DEFAULT,
+                        ClusterSettings.COLD_START_WAIT,
+                        "c",
+                        1,
                         new PowerFencing(List.of("bmc"), Duration.ZERO)),
                 new SimulatedJournal(Codecs.derivingIds(), CheckpointPlan.HOURLY, values::add));
         run.powerOnAll();
         run.at(Duration.ofSeconds(15), new Action.Declare(Guests.named("db")));
         run.runUntil(Duration.ofSeconds(40));
-        victim = ((GuestPhase.Running) run.state().guests().get("db").phase()).runner().node();
+        victim = ((GuestPhase.Running) run.state().guests().get("db").phase())
+                .runner()
+                .node();
         run.act(new Action.Cut(victim));
         run.runUntil(Duration.ofSeconds(90));
-        try (JournalFileWriter writer =
-                new JournalFileWriter(folder.resolve("journal"), "clinic", Chain.text(Chain.beginning()), false, Optional.empty())) {
+        try (JournalFileWriter writer = new JournalFileWriter(
+                folder.resolve("journal"), "clinic", Chain.text(Chain.beginning()), false, Optional.empty())) {
             for (byte[] value : values) {
                 writer.add(value);
             }
@@ -74,12 +80,14 @@ class FencedByAgentTest {
         assertThat(receipt.get("ownStartMs").asLong())
                 .isPositive()
                 .isEqualTo(Duration.between(
-                                Instant.parse(receipt.at("/phases/5/at").asText()), Instant.parse(receipt.get("recoveredAt").asText()))
+                                Instant.parse(receipt.at("/phases/5/at").asText()),
+                                Instant.parse(receipt.get("recoveredAt").asText()))
                         .toMillis());
         String by = receipt.at("/powerCut/by").asText();
         assertThat(run("receipt", "db"))
                 .contains(
-                        "node " + by + " got order " + receipt.at("/powerCut/order") + " to cut the power of node " + victim + " by bmc\n",
+                        "node " + by + " got order " + receipt.at("/powerCut/order") + " to cut the power of node "
+                                + victim + " by bmc\n",
                         "node " + by + " read the power as off over bmc; the agent took",
                         "POWER_OFF: node " + by + " cut the power of its node",
                         "from its process to its first answer")
@@ -98,7 +106,8 @@ class FencedByAgentTest {
     @ParameterizedTest
     @ValueSource(strings = {"default", "careful"})
     void whatIfTakesTheCutAsItWasRecorded(String profile) {
-        assertThat(run("what-if", "--profile", profile)).contains("1 fencings: 0 added, 0 avoided, 0 earlier, 0 later, 1 same");
+        assertThat(run("what-if", "--profile", profile))
+                .contains("1 fencings: 0 added, 0 avoided, 0 earlier, 0 later, 1 same");
     }
 
     private static String run(String... arguments) {

@@ -54,7 +54,25 @@ class WatchdogCheckTest {
 
     private static NodeState node(String guardKind, Replaced replaced) {
         return new NodeState(
-                "a", FIRST, "boot", Liveness.LIVE, false, false, null, null, 0, 1, 1, Duration.ZERO, Duration.ZERO, guardKind, 1,
-                Map.of(), null, Map.of(), null, replaced);
+                "a",
+                FIRST,
+                "boot",
+                Liveness.LIVE,
+                false,
+                false,
+                null,
+                null,
+                0,
+                1,
+                1,
+                Duration.ZERO,
+                Duration.ZERO,
+                guardKind,
+                1,
+                Map.of(),
+                null,
+                Map.of(),
+                null,
+                replaced);
     }
 }

@@ -56,7 +56,8 @@ class CheckRoundTest {
         ClusterState now = state(Map.of("b", NEW, "c", OLD));
 
         assertThat(round.awaited(now)).containsExactly("c");
-        assertThat(round.rows(now).getFirst().failures()).containsExactly("c: no reading within 25.0 s; see its logs/node.log");
+        assertThat(round.rows(now).getFirst().failures())
+                .containsExactly("c: no reading within 25.0 s; see its logs/node.log");
     }
 
     @Test
@@ -75,7 +76,9 @@ class CheckRoundTest {
     void anOldReadingIsListedWithItsAge() {
         ClusterState before = round.before();
 
-        assertThat(table(before, LevelRow.of(before.settings(), before.node("a"))).getLast()).contains("|on, 3 h ago|");
+        assertThat(table(before, LevelRow.of(before.settings(), before.node("a")))
+                        .getLast())
+                .contains("|on, 3 h ago|");
     }
 
     @Test
@@ -108,6 +111,12 @@ class CheckRoundTest {
     }
 
     private static LevelReading reading(Power power, String detail, Duration age) {
-        return new LevelReading(power, null, Duration.ofMillis(200), detail, NOW.minus(age), Duration.ofDays(1).minus(age));
+        return new LevelReading(
+                power,
+                null,
+                Duration.ofMillis(200),
+                detail,
+                NOW.minus(age),
+                Duration.ofDays(1).minus(age));
     }
 }

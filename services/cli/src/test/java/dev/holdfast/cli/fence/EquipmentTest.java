@@ -16,12 +16,11 @@ import org.junit.jupiter.api.Test;
 /** What {@code fence set} says of a node that lacks something. */
 class EquipmentTest {
 
-    private static final String METADATA =
-            """
+    private static final String METADATA = """
             <resource-agent><parameter name="ipmitool_path"><content type="string" default="/usr/bin/ipmitool"/></parameter>
             </resource-agent>""";
-    private static final FencingSettings FENCING =
-            new FencingSettings(null, Duration.ZERO, null, Map.of("a", List.of(bmc("of-a")), "c", List.of(bmc("of-c"))));
+    private static final FencingSettings FENCING = new FencingSettings(
+            null, Duration.ZERO, null, Map.of("a", List.of(bmc("of-a")), "c", List.of(bmc("of-c"))));
 
     private final Map<String, NodeHttp.Answer> routes = new HashMap<>(Map.of(
             "/fencing/secrets", new NodeHttp.Answer(200, "of-a\nother"),
@@ -31,7 +30,8 @@ class EquipmentTest {
     void aNodeNeedsTheSecretsOfTheOthersOnly() {
         assertThat(of("c").lacks()).isEmpty();
         assertThat(of("c").agents()).containsOnlyKeys("fence_ipmilan");
-        assertThat(of("b").lacks()).containsExactly("b: secret of-c is missing: run 'holdfast fence secret of-c' there");
+        assertThat(of("b").lacks())
+                .containsExactly("b: secret of-c is missing: run 'holdfast fence secret of-c' there");
     }
 
     @Test
@@ -40,7 +40,8 @@ class EquipmentTest {
                 "/fencing/agents/fence_ipmilan",
                 new NodeHttp.Answer(422, "fence_ipmilan is not installed: apt install fence-agents ipmitool"));
 
-        assertThat(of("c").lacks()).containsExactly("c: fence_ipmilan is not installed: apt install fence-agents ipmitool");
+        assertThat(of("c").lacks())
+                .containsExactly("c: fence_ipmilan is not installed: apt install fence-agents ipmitool");
     }
 
     @Test
@@ -50,7 +51,8 @@ class EquipmentTest {
                 new NodeHttp.Answer(200, new InstalledAgent(List.of("ipmitool_path"), METADATA).text()));
 
         assertThat(of("c").lacks())
-                .containsExactly("c: fence_ipmilan needs /usr/bin/ipmitool, which is not installed: apt install ipmitool");
+                .containsExactly(
+                        "c: fence_ipmilan needs /usr/bin/ipmitool, which is not installed: apt install ipmitool");
     }
 
     @Test
@@ -68,6 +70,7 @@ class EquipmentTest {
     }
 
     private static FenceLevel bmc(String secret) {
-        return new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of("password", secret), List.of(), Duration.ofSeconds(5));
+        return new FenceLevel(
+                "bmc", "fence_ipmilan", Map.of(), Map.of("password", secret), List.of(), Duration.ofSeconds(5));
     }
 }

@@ -35,7 +35,8 @@ class FenceSecretTest {
     void threeFolders() throws IOException {
         Files.writeString(data.resolve("cluster.yaml"), CLUSTER);
         for (String node : List.of("a", "b", "c")) {
-            Files.writeString(Files.createDirectory(data.resolve(node)).resolve("node.yaml"), "node: " + node + "\n" + CLUSTER);
+            Files.writeString(
+                    Files.createDirectory(data.resolve(node)).resolve("node.yaml"), "node: " + node + "\n" + CLUSTER);
         }
     }
 
@@ -47,7 +48,8 @@ class FenceSecretTest {
         for (String node : List.of("a", "b", "c")) {
             Path file = data.resolve(node + "/security/fencing/bmc");
             assertThat(Files.readString(file)).isEqualTo("päss #1\n");
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
         }
     }
 
@@ -56,7 +58,9 @@ class FenceSecretTest {
     void whatAgentsWouldStripIsRefused(String value) {
         assertThat(secret("bmc", value)).isEqualTo(ExitCode.USAGE);
 
-        assertThat(said.toString()).contains("fence agents strip this: choose another password").doesNotContain("hunter2");
+        assertThat(said.toString())
+                .contains("fence agents strip this: choose another password")
+                .doesNotContain("hunter2");
         assertThat(data.resolve("a/security")).doesNotExist();
     }
 

@@ -26,16 +26,23 @@ class FollowedPowerTest {
     void aTestShowsItsStepsAndEndsOnlyWithItsOwnVerdict() {
         FollowedPower test = followed(new OperatorCommand.TestFencing("a", "pdu"), OutputFormat.TEXT);
         test.take(new FenceEvent.FenceTestEnded("a", "earlier", "bmc", false, "another test"), SOON);
-        test.take(new FenceEvent.FenceTestAdvanced("a", "mine", FenceTestStage.REJOINING, "a is switched on again", false), SOON);
+        test.take(
+                new FenceEvent.FenceTestAdvanced(
+                        "a", "mine", FenceTestStage.REJOINING, "a is switched on again", false),
+                SOON);
         test.waited(Duration.ofSeconds(16));
         test.waited(Duration.ofSeconds(17));
         assertThat(test.isOver()).isFalse();
 
-        test.take(new FenceEvent.FenceTestEnded("a", "mine", "pdu", true, "pdu of a is tested and used from now on"), SOON);
+        test.take(
+                new FenceEvent.FenceTestEnded("a", "mine", "pdu", true, "pdu of a is tested and used from now on"),
+                SOON);
 
         assertThat(test.show(SOON)).isEqualTo(ExitCode.OK);
         assertThat(err.toString().lines())
-                .containsExactly("    2.0 s  test of a: a is switched on again", "   17.0 s  a: still waiting; it must boot and join");
+                .containsExactly(
+                        "    2.0 s  test of a: a is switched on again",
+                        "   17.0 s  a: still waiting; it must boot and join");
         assertThat(out.toString()).isEqualTo("pdu of a is tested and used from now on\n");
     }
 
@@ -71,11 +78,14 @@ class FollowedPowerTest {
         on.take(new FenceEvent.PowerLeftOff("a", "5 tries to switch it on have failed"), SOON);
 
         assertThat(on.show(SOON)).isEqualTo(ExitCode.FAILED);
-        assertThat(err.toString()).contains("could not be switched on by b: no answer", "holdfast: a is not switched on again: 5 tries");
+        assertThat(err.toString())
+                .contains("could not be switched on by b: no answer", "holdfast: a is not switched on again: 5 tries");
     }
 
     private FollowedPower followed(OperatorCommand.FenceRequest request, OutputFormat format) {
         return new FollowedPower(
-                request, new Operator.Answer("mine", "a", true, ""), new Screen(new PrintWriter(out), new PrintWriter(err), format));
+                request,
+                new Operator.Answer("mine", "a", true, ""),
+                new Screen(new PrintWriter(out), new PrintWriter(err), format));
     }
 }

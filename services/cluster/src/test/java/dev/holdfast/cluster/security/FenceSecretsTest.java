@@ -27,17 +27,21 @@ class FenceSecretsTest {
         assertThat(secrets.names()).containsExactly("bmc");
         assertThat(Files.getPosixFilePermissions(node.resolve("security/fencing/bmc")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThatThrownBy(() -> secrets.read("pdu")).hasMessage("secret pdu is missing: run 'holdfast fence secret pdu'");
+        assertThatThrownBy(() -> secrets.read("pdu"))
+                .hasMessage("secret pdu is missing: run 'holdfast fence secret pdu'");
         assertThatThrownBy(() -> secrets.read("../node.key")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void whatAnAgentWouldChangeIsRefusedAlsoInAFileWrittenByHand() throws IOException {
         FenceSecrets secrets = new FenceSecrets(node);
-        for (String value : List.of("", " geheim", "geheim ", "\"geheim\"", "geheim\naction=reboot", "geheim".repeat(700))) {
+        for (String value :
+                List.of("", " geheim", "geheim ", "\"geheim\"", "geheim\naction=reboot", "geheim".repeat(700))) {
             assertThatThrownBy(() -> secrets.write("bmc", value)).isInstanceOf(IllegalArgumentException.class);
             Files.writeString(secrets.file("bmc"), value + "\n");
-            assertThatThrownBy(() -> secrets.read("bmc")).isInstanceOf(IOException.class).hasMessageNotContaining("geheim");
+            assertThatThrownBy(() -> secrets.read("bmc"))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageNotContaining("geheim");
         }
     }
 }

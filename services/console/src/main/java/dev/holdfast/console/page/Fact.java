@@ -68,7 +68,8 @@ public record Fact(String name, String value) {
 
     private static String levels(NodeState node) {
         return NodeFencing.of(node).levels().entrySet().stream()
-                .map(level -> level.getKey() + (FenceFindings.works(node.name(), level.getValue()) ? " (usable)" : " (not usable)"))
+                .map(level -> level.getKey()
+                        + (FenceFindings.works(node.name(), level.getValue()) ? " (usable)" : " (not usable)"))
                 .collect(Collectors.joining(", "));
     }
 

@@ -63,7 +63,8 @@ final class Since {
                     NodeEvent.MaintenanceBegun _,
                     NodeEvent.NodeShuttingDown _ -> Finding.Area.NODE;
             case NodeEvent.NodeJoined _ -> Finding.Area.GUARD;
-            case FenceEvent.FenceLevelJudged _, FenceEvent.FenceLevelStale _, FenceEvent.PowerLeftOff _ -> Finding.Area.FENCING;
+            case FenceEvent.FenceLevelJudged _, FenceEvent.FenceLevelStale _, FenceEvent.PowerLeftOff _ ->
+                Finding.Area.FENCING;
             case NodeEvent.PoolChanged _ -> Finding.Area.POOL;
             case GuestEvent.GuestErrored _, GuestEvent.GuestWaiting _, GuestEvent.GuestUnanswering _ ->
                 Finding.Area.GUEST;

@@ -28,14 +28,18 @@ final class FenceCommands {
             return Answer.no(node.name() + " has no fence level: give it one with 'holdfast fence set FILE'");
         }
         return switch ((OperatorCommand.FenceRequest) command.request()) {
-            case OperatorCommand.CheckFencing check -> {
+            case OperatorCommand.CheckFencing _ -> {
                 turn.decide(Rule.OPERATOR, new FenceEvent.FenceCheckOrdered(node.name(), command.id()));
                 yield Answer.yes("every live node reads the levels of " + node.name());
             }
             case OperatorCommand.TestFencing test ->
-                test(turn, node, command, test.level() == null ? levels.getFirst().name() : test.level());
+                test(
+                        turn,
+                        node,
+                        command,
+                        test.level() == null ? levels.getFirst().name() : test.level());
             case OperatorCommand.CutPower cut -> cut(turn, node, command.who(), cut.withGuests());
-            case OperatorCommand.RestorePower restore -> restore(turn, node, command.who());
+            case OperatorCommand.RestorePower _ -> restore(turn, node, command.who());
         };
     }
 
@@ -49,7 +53,8 @@ final class FenceCommands {
             return node.name() + " is being cut by " + fencing.cut().by();
         }
         return fencing.off() != null && fencing.off().openOn() != null
-                ? node.name() + " is being switched on by " + fencing.off().openOn().by()
+                ? node.name() + " is being switched on by "
+                        + fencing.off().openOn().by()
                 : null;
     }
 
@@ -62,7 +67,8 @@ final class FenceCommands {
         Optional<String> refusal = anyBusy(state)
                 .or(() -> Optional.ofNullable(FenceTests.obstacle(state, node)))
                 .or(() -> Optional.ofNullable(node.fencing().off())
-                        .map(off -> "an earlier order may have left an outlet of " + node.name() + " off: ask again in a minute"))
+                        .map(off -> "an earlier order may have left an outlet of " + node.name()
+                                + " off: ask again in a minute"))
                 .or(() -> state.guestsOn(node.name()).stream()
                         .map(guest -> whyStays(state, guest, node))
                         .filter(Objects::nonNull)
@@ -84,7 +90,8 @@ final class FenceCommands {
 
     private static String whyStays(ClusterState state, GuestState guest, NodeState node) {
         if (guest.requested() == RequestedState.IGNORED || guest.phase() instanceof GuestPhase.Errored) {
-            return guest.name() + " is ignored or in error, and would not leave " + node.name() + ": stop it or clear it first";
+            return guest.name() + " is ignored or in error, and would not leave " + node.name()
+                    + ": stop it or clear it first";
         }
         Candidates candidates = Candidates.of(state, guest, node.name());
         return guest.isWanted() && candidates.best() == null
@@ -95,31 +102,41 @@ final class FenceCommands {
     private static Answer cut(Turn turn, NodeState node, String who, boolean withGuests) {
         ClusterState state = turn.state();
         List<FenceLevel> levels = PowerCuts.usable(state, node);
-        String refusal = levels.isEmpty() ? noneUsable(state, node) : anyBusy(state).orElseGet(() -> refusalToCut(state, node, withGuests));
+        String refusal = levels.isEmpty()
+                ? noneUsable(state, node)
+                : anyBusy(state).orElseGet(() -> refusalToCut(state, node, withGuests));
         if (refusal != null) {
             return Answer.no(refusal);
         }
         return PowerCuts.order(turn, node, CutPurpose.BY_HAND, levels, who + " asked for it")
-                ? Answer.yes(node.name() + " is switched off, and stays off until 'holdfast fence on " + node.name() + "'")
-                : Answer.no("no other live node runs settings v" + state.settings().version() + " yet: ask again in a moment");
+                ? Answer.yes(
+                        node.name() + " is switched off, and stays off until 'holdfast fence on " + node.name() + "'")
+                : Answer.no("no other live node runs settings v"
+                        + state.settings().version() + " yet: ask again in a moment");
     }
 
     private static String refusalToCut(ClusterState state, NodeState node, boolean withGuests) {
         if (node.incarnation() == null) {
             return node.name() + " has never sent a heartbeat";
         }
-        List<String> guests = state.guestsOn(node.name()).stream().map(GuestState::name).toList();
+        List<String> guests =
+                state.guestsOn(node.name()).stream().map(GuestState::name).toList();
         if (!guests.isEmpty() && !withGuests) {
-            return node.name() + " may run " + String.join(", ", guests) + ": move the guests with 'holdfast node maintenance on "
-                    + node.name() + "', or add --with-guests";
+            return node.name() + " may run " + String.join(", ", guests)
+                    + ": move the guests with 'holdfast node maintenance on " + node.name() + "', or add --with-guests";
         }
         long staying = state.settings().voters().stream()
                 .map(state::node)
-                .filter(voter -> voter.isLive() && !voter.name().equals(node.name()) && !NodeFencing.of(voter).isReadOff())
+                .filter(voter -> voter.isLive()
+                        && !voter.name().equals(node.name())
+                        && !NodeFencing.of(voter).isReadOff())
                 .count();
-        return PowerCuts.whyNoOrders(state) != null || Majority.reached((int) staying, state.settings().voters().size())
+        return PowerCuts.whyNoOrders(state) != null
+                        || Majority.reached(
+                                (int) staying, state.settings().voters().size())
                 ? PowerCuts.whyNoOrders(state)
-                : "without " + node.name() + " less than a majority of the voters is live, and no node could switch it on again";
+                : "without " + node.name()
+                        + " less than a majority of the voters is live, and no node could switch it on again";
     }
 
     /** What was switched off is switched on, trusted or not. An untested level may be another machine's, and is left alone. */
@@ -129,7 +146,8 @@ final class FenceCommands {
         }
         PowerCut off = node.fencing().off();
         List<String> levels = PowerRules.names(PowerRules.levelsOf(turn.state(), node.name())).stream()
-                .filter(level -> node.fencing().levels().get(level).isTested() || off != null && off.levels().contains(level))
+                .filter(level -> node.fencing().levels().get(level).isTested()
+                        || off != null && off.levels().contains(level))
                 .toList();
         if (levels.isEmpty()) {
             return Answer.no(noneUsable(turn.state(), node));

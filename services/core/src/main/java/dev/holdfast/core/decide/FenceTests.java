@@ -87,7 +87,8 @@ final class FenceTests {
     }
 
     private void moving() {
-        String obstacle = test.incarnation().equals(node.incarnation()) ? obstacle(state, node) : name + " has restarted";
+        String obstacle =
+                test.incarnation().equals(node.incarnation()) ? obstacle(state, node) : name + " has restarted";
         List<String> staying = state.guests().values().stream()
                 .filter(guest -> guest.mayRunOn(name) || guest.isWanted() && guest.move() != null)
                 .map(GuestState::name)
@@ -101,9 +102,11 @@ final class FenceTests {
                 && PowerCuts.order(turn, node, CutPurpose.TEST, List.of(level), "test of " + level.name())) {
             advance(FenceTestStage.CUTTING, "no guest runs on " + name + "; " + level.device() + " is switched off");
         } else if (isOverdue()) {
-            end(false, name + " was not ready to lose its power " + withinLimit()
-                    + (staying.isEmpty() ? "" : ": " + String.join(", ", staying) + " did not move")
-                    + (behind == null ? "" : ": " + behind) + ". Nothing was switched");
+            end(
+                    false,
+                    name + " was not ready to lose its power " + withinLimit()
+                            + (staying.isEmpty() ? "" : ": " + String.join(", ", staying) + " did not move")
+                            + (behind == null ? "" : ": " + behind) + ". Nothing was switched");
         }
     }
 
@@ -124,7 +127,8 @@ final class FenceTests {
     private String whyWithdrawn() {
         return turn.decisions().stream()
                 .map(Decision::event)
-                .flatMap(event -> event instanceof FenceEvent.FencingWithdrawn withdrawn && withdrawn.node().equals(name)
+                .flatMap(event -> event instanceof FenceEvent.FencingWithdrawn withdrawn
+                                && withdrawn.node().equals(name)
                         ? Stream.of(withdrawn.reason())
                         : Stream.empty())
                 .findFirst()
@@ -143,9 +147,12 @@ final class FenceTests {
         } else if (othersBeat && isSilent() && PowerRules.passed(state, test.since(), LEAST_OFF)) {
             advance(FenceTestStage.SWITCHING_ON, name + " fell silent, and no other node did");
             PowerBack.want(turn, node, "its test goes on");
-        } else if (othersBeat && PowerRules.beatsNow(turn, node) && PowerRules.passed(state, test.since(), LevelJudging.STILL_BEATS)) {
-            refute(name + " still beats " + LevelJudging.STILL_BEATS.toSeconds()
-                    + " s after its outlets went off: has it another power supply, or is this another machine's outlet?");
+        } else if (othersBeat
+                && PowerRules.beatsNow(turn, node)
+                && PowerRules.passed(state, test.since(), LevelJudging.STILL_BEATS)) {
+            refute(
+                    name + " still beats " + LevelJudging.STILL_BEATS.toSeconds()
+                            + " s after its outlets went off: has it another power supply, or is this another machine's outlet?");
         }
     }
 
@@ -158,8 +165,10 @@ final class FenceTests {
             advance(FenceTestStage.REJOINING, name + " is switched on again");
         } else if (off.leftOff() != null || isOverdue()) {
             String seen = test.failure() == null ? name + " fell silent" : test.failure();
-            end(false, seen + (seen.endsWith("?") ? " " : ". ") + "The power may still be off: check " + level.device()
-                    + ", then run 'holdfast fence on " + name + "'");
+            end(
+                    false,
+                    seen + (seen.endsWith("?") ? " " : ". ") + "The power may still be off: check " + level.device()
+                            + ", then run 'holdfast fence on " + name + "'");
         }
     }
 
@@ -175,22 +184,29 @@ final class FenceTests {
             LevelJudging.judge(turn, name, level, LevelProof.NONE, reason, true);
             end(false, reason + " The level is not used");
         } else if (isOverdue()) {
-            end(false, name + " has not joined " + withinLimit() + " after it was switched on: "
-                    + "does it boot when its power returns, and start Holdfast?");
+            end(
+                    false,
+                    name + " has not joined " + withinLimit() + " after it was switched on: "
+                            + "does it boot when its power returns, and start Holdfast?");
         }
     }
 
     /** No node was suspect when the power was cut. */
     private boolean anotherFellSilent() {
-        Optional<String> other = others().filter(each -> each.liveness() == SUSPECT).map(NodeState::name).findFirst();
-        other.ifPresent(silent -> refute(isSilent()
-                ? silent + " fell silent with " + name + ": " + level.device() + " may feed both"
-                : silent + " fell silent, not " + name + ": " + level.device() + " belongs to " + silent));
+        Optional<String> other = others().filter(each -> each.liveness() == SUSPECT)
+                .map(NodeState::name)
+                .findFirst();
+        other.ifPresent(silent -> refute(
+                isSilent()
+                        ? silent + " fell silent with " + name + ": " + level.device() + " may feed both"
+                        : silent + " fell silent, not " + name + ": " + level.device() + " belongs to " + silent));
         return other.isPresent();
     }
 
     private Stream<NodeState> others() {
-        return state.settings().nodes().stream().filter(other -> !other.equals(name)).map(state::node);
+        return state.settings().nodes().stream()
+                .filter(other -> !other.equals(name))
+                .map(state::node);
     }
 
     private boolean isSilent() {
@@ -212,7 +228,8 @@ final class FenceTests {
     }
 
     private void fail(String reason) {
-        turn.decide(Rule.POWER_FENCING,
+        turn.decide(
+                Rule.POWER_FENCING,
                 new FenceEvent.FenceTestAdvanced(name, test.commandId(), FenceTestStage.SWITCHING_ON, reason, true));
         PowerBack.want(turn, node, "its test has failed");
     }
@@ -222,6 +239,8 @@ final class FenceTests {
     }
 
     private void end(boolean passed, String result) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceTestEnded(name, test.commandId(), level.name(), passed, result));
+        turn.decide(
+                Rule.POWER_FENCING,
+                new FenceEvent.FenceTestEnded(name, test.commandId(), level.name(), passed, result));
     }
 }

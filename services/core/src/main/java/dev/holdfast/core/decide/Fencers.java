@@ -24,7 +24,8 @@ final class Fencers {
      *
      * @param failed the nodes that were asked in vain, oldest first
      */
-    static Optional<NodeState> choose(ClusterState state, NodeState victim, List<FenceLevel> levels, List<String> failed) {
+    static Optional<NodeState> choose(
+            ClusterState state, NodeState victim, List<FenceLevel> levels, List<String> failed) {
         return state.settings().nodes().stream()
                 .map(state::node)
                 .filter(node -> !node.name().equals(victim.name()) && isFit(state, node))
@@ -34,26 +35,35 @@ final class Fencers {
 
     /** An order names levels by name, so the node must run the settings in which they were tested. */
     private static boolean isFit(ClusterState state, NodeState node) {
-        return node.isLive() && node.settingsVersion() == state.settings().version() && NodeFencing.of(node).cut() == null;
+        return node.isLive()
+                && node.settingsVersion() == state.settings().version()
+                && NodeFencing.of(node).cut() == null;
     }
 
     private static long reached(ClusterState state, NodeState victim, List<FenceLevel> levels, String reader) {
         return levels.stream()
-                .filter(level -> isFresh(state, victim.fencing().levels().get(level.name()).readings().get(reader)))
+                .filter(level -> isFresh(
+                        state,
+                        victim.fencing().levels().get(level.name()).readings().get(reader)))
                 .count();
     }
 
     private static boolean isFresh(ClusterState state, LevelReading reading) {
-        return reading != null && reading.power() != Power.UNKNOWN && !PowerRules.passed(state, reading.loggedAt(), LevelState.FRESH_FOR);
+        return reading != null
+                && reading.power() != Power.UNKNOWN
+                && !PowerRules.passed(state, reading.loggedAt(), LevelState.FRESH_FOR);
     }
 
     /** Why no answer is expected any more from the node that was asked then; null while one is. */
-    static String whyGivenUp(ClusterState state, String by, Incarnation incarnation, Duration orderedAt, Duration limit) {
+    static String whyGivenUp(
+            ClusterState state, String by, Incarnation incarnation, Duration orderedAt, Duration limit) {
         NodeState node = state.node(by);
         if (!node.isLive() || !incarnation.equals(node.incarnation())) {
             return by + "/" + incarnation + " is not live any more";
         }
         Duration wait = limit.plus(PowerRules.GRACE);
-        return PowerRules.passed(state, orderedAt, wait) ? by + " has not answered within " + wait.toSeconds() + " s" : null;
+        return PowerRules.passed(state, orderedAt, wait)
+                ? by + " has not answered within " + wait.toSeconds() + " s"
+                : null;
     }
 }

@@ -18,12 +18,14 @@ final class FencingChangeRule {
 
     /** Why the power fencing of these settings does not come into force; null if it does. */
     static String refusalOf(ClusterState state, ClusterSettings next) {
-        List<Violation> violations = next.fencing() == null ? List.of() : FencingSettingsRule.violations(next.fencing(), next.nodes());
+        List<Violation> violations =
+                next.fencing() == null ? List.of() : FencingSettingsRule.violations(next.fencing(), next.nodes());
         if (!violations.isEmpty()) {
             return "fencing." + violations.getFirst();
         }
         for (NodeState node : state.nodes().values()) {
-            List<FenceLevel> levels = next.fencing() == null ? List.of() : next.fencing().levelsOf(node.name());
+            List<FenceLevel> levels =
+                    next.fencing() == null ? List.of() : next.fencing().levelsOf(node.name());
             String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : FenceCommands.busy(node);
             if (busy != null && !levels.equals(PowerRules.levelsOf(state, node.name()))) {
                 return busy + ": its levels cannot change now; ask again when that is over";

@@ -53,18 +53,23 @@ public final class GapRules {
         List<VoterLoss> losses = losses(state);
         return new MeasuredGap(
                 (int) losses.stream().filter(VoterLoss::rehearsed).count(),
-                losses.stream().map(VoterLoss::gap).max(Comparator.naturalOrder()).orElse(Duration.ZERO));
+                losses.stream()
+                        .map(VoterLoss::gap)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO));
     }
 
     /** Why settings may not name that gap; null if they may. Nobody can claim a better one than the log has measured. */
     static String refusalOf(ClusterState state, MeasuredGap named) {
-        if (named == null || state.settings() != null && named.equals(state.settings().gap())) {
+        if (named == null
+                || state.settings() != null && named.equals(state.settings().gap())) {
             return null;
         }
         MeasuredGap measured = measured(state);
         return named.losses() <= measured.losses() && named.longest().compareTo(measured.longest()) >= 0
                 ? null
-                : "gap is " + numbers(named) + "; the log has measured " + numbers(measured) + ": set profile quick again";
+                : "gap is " + numbers(named) + "; the log has measured " + numbers(measured)
+                        + ": set profile quick again";
     }
 
     private static String numbers(MeasuredGap gap) {
@@ -77,15 +82,19 @@ public final class GapRules {
         }
         for (String voter : turn.state().settings().voters()) {
             NodeState node = turn.state().node(voter);
-            if (node.liveness() == Liveness.FENCED && node.roles() != null && !node.roles().gaps().waited().isZero()) {
-                turn.observe(state -> RoleObservation.gaps(state, voter, node.roles().gaps().lost(loss(state, node))));
+            if (node.liveness() == Liveness.FENCED
+                    && node.roles() != null
+                    && !node.roles().gaps().waited().isZero()) {
+                turn.observe(state ->
+                        RoleObservation.gaps(state, voter, node.roles().gaps().lost(loss(state, node))));
             }
         }
         raiseLease(turn);
     }
 
     private static void announce(Turn turn, OperatorCommand command) {
-        if (!(command.request() instanceof OperatorCommand.DrillNode drill) || !command.why().startsWith(REHEARSAL)) {
+        if (!(command.request() instanceof OperatorCommand.DrillNode drill)
+                || !command.why().startsWith(REHEARSAL)) {
             return;
         }
         NodeState node = turn.state().node(drill.node());
@@ -94,20 +103,28 @@ public final class GapRules {
                         && answer.commandId().equals(command.id())
                         && answer.accepted());
         if (accepted && node.roles() != null) {
-            turn.observe(state ->
-                    RoleObservation.gaps(state, node.name(), node.roles().gaps().announced(state.clock().now().plus(ANNOUNCED_FOR))));
+            turn.observe(state -> RoleObservation.gaps(
+                    state,
+                    node.name(),
+                    node.roles().gaps().announced(state.clock().now().plus(ANNOUNCED_FOR))));
         }
     }
 
     /** Null if more than this node was lost, or if the log never stood still: no failover seen is no measurement. */
     private static VoterLoss loss(ClusterState state, NodeState node) {
         GapState gaps = node.roles().gaps();
-        boolean alone = !gaps.spoiled() && state.frozen() == null && state.liveVoters() == state.settings().voters().size() - 1;
+        boolean alone = !gaps.spoiled()
+                && state.frozen() == null
+                && state.liveVoters() == state.settings().voters().size() - 1;
         if (!alone || gaps.waited().compareTo(state.settings().timing().beat().multipliedBy(2)) <= 0) {
             return null;
         }
         Duration gap = Collections.min(List.of(gaps.waited().truncatedTo(ChronoUnit.MILLIS), MeasuredGap.LONGEST));
-        return new VoterLoss(node.name(), node.lastOffset(), gap, gaps.announcedUntil() != null && node.roles().held().holdsAll());
+        return new VoterLoss(
+                node.name(),
+                node.lastOffset(),
+                gap,
+                gaps.announcedUntil() != null && node.roles().held().holdsAll());
     }
 
     /** It is a version like any other, so it waits until every node that may act runs the one in force. */
@@ -116,13 +133,16 @@ public final class GapRules {
         if (settings.gap() == null || !settings.timing().isQuick()) {
             return;
         }
-        MeasuredGap gap = new MeasuredGap(settings.gap().losses(), measured(turn.state()).longest());
+        MeasuredGap gap =
+                new MeasuredGap(settings.gap().losses(), measured(turn.state()).longest());
         Duration lease = TimingRule.leaseFor(settings.timing(), gap);
         if (lease.compareTo(settings.timing().lease()) <= 0) {
             return;
         }
         String why = "the log stood still for " + DurationText.of(gap.longest()) + " when it lost a voter";
-        ClusterSettings next = settings.next(settings.version(), settings.timing().withLease(lease), "holdfast", why).withGap(gap);
+        ClusterSettings next = settings.next(
+                        settings.version(), settings.timing().withLease(lease), "holdfast", why)
+                .withGap(gap);
         if (SettingsRule.refusalOf(turn.state(), next) == null) {
             turn.decide(Rule.LOG_GAP, new ClusterEvent.SettingsApplied(next));
         }

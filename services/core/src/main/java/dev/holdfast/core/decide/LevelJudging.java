@@ -36,15 +36,19 @@ final class LevelJudging {
         boolean beats = PowerRules.beatsNow(turn, node);
         for (FenceLevel level : PowerRules.levelsOf(turn.state(), name)) {
             LevelState known = node.fencing().levels().get(level.name());
-            if (turn.input().body() instanceof ClusterSettings && !known.digest().equals(level.digest())) {
+            if (turn.input().body() instanceof ClusterSettings
+                    && !known.digest().equals(level.digest())) {
                 judge(turn, name, level, LevelProof.NONE, "its settings have changed", false);
-            } else if (known.fresh() && PowerRules.passed(turn.state(), known.lastOn().loggedAt(), LevelState.FRESH_FOR)) {
+            } else if (known.fresh()
+                    && PowerRules.passed(turn.state(), known.lastOn().loggedAt(), LevelState.FRESH_FOR)) {
                 turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceLevelStale(name, level.name()));
             } else if (beats && known.offAt() != null && node.fencing().test() == null) {
                 offWhileBeating(turn, node, level, known);
             }
         }
-        if (beats && hasJoined(turn) && node.fencing().levels().values().stream().anyMatch(level -> !level.fresh())) {
+        if (beats
+                && hasJoined(turn)
+                && node.fencing().levels().values().stream().anyMatch(level -> !level.fresh())) {
             orderCheck(turn, name);
         }
     }
@@ -64,11 +68,18 @@ final class LevelJudging {
         if (!BmcId.isId(check.machine())) {
             return;
         }
-        FenceLevel level = state.settings().fencing().level(check.node(), check.level()).orElseThrow();
+        FenceLevel level =
+                state.settings().fencing().level(check.node(), check.level()).orElseThrow();
         if (before.proof() == LevelProof.TEST) {
             String earlier = earlierMachine(before, check);
             if (earlier != null && !BmcId.same(earlier, check.machine())) {
-                judge(turn, check.node(), level, LevelProof.NONE, anotherMachine(turn.state(), check.node(), level, check.machine()), true);
+                judge(
+                        turn,
+                        check.node(),
+                        level,
+                        LevelProof.NONE,
+                        anotherMachine(turn.state(), check.node(), level, check.machine()),
+                        true);
             }
         } else {
             judgeBmc(turn, check.node(), level);
@@ -79,7 +90,9 @@ final class LevelJudging {
     }
 
     static void judge(Turn turn, String node, FenceLevel level, LevelProof proof, String reason, boolean needsTest) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceLevelJudged(node, level.name(), level.digest(), proof, reason, needsTest));
+        turn.decide(
+                Rule.POWER_FENCING,
+                new FenceEvent.FenceLevelJudged(node, level.name(), level.digest(), proof, reason, needsTest));
     }
 
     /** An address that goes to another BMC answers nothing for a while, and such a reading names no machine. */
@@ -119,7 +132,8 @@ final class LevelJudging {
                 .findFirst()
                 .map(machine -> anotherMachine(state, name, level, machine))
                 .or(() -> owner(state, name, own)
-                        .map(twin -> "the BMCs of " + name + " and " + twin + " have the same GUID: only a test tells them apart"))
+                        .map(twin -> "the BMCs of " + name + " and " + twin
+                                + " have the same GUID: only a test tells them apart"))
                 .orElse(null);
         String reason = doubt != null ? doubt : "it is " + name + "'s own BMC";
         if (!reason.equals(known.reason())) {
@@ -152,7 +166,8 @@ final class LevelJudging {
         PowerCut off = node.fencing().off();
         boolean isProof = off != null
                 && level.name().equals(off.provenBy())
-                && off.orders().getLast().incarnation().boot() == node.incarnation().boot();
+                && off.orders().getLast().incarnation().boot()
+                        == node.incarnation().boot();
         if (!isProof && bootedAt != null && known.offAt().minus(bootedAt).compareTo(AFTER_BOOT) <= 0) {
             if (PowerRules.passed(state, bootedAt, AFTER_BOOT)) {
                 turn.observe(next -> FenceObservation.offExcused(next, node.name(), level.name()));
@@ -168,6 +183,8 @@ final class LevelJudging {
     }
 
     private static void orderCheck(Turn turn, String name) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceCheckOrdered(name, "check-" + (turn.state().decisions() + 1)));
+        turn.decide(
+                Rule.POWER_FENCING,
+                new FenceEvent.FenceCheckOrdered(name, "check-" + (turn.state().decisions() + 1)));
     }
 }

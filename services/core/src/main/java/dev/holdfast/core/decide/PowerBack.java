@@ -43,7 +43,7 @@ final class PowerBack {
             switch (node.liveness()) {
                 case FENCED -> afterFence(turn, node, off);
                 case LIVE, STOPPED -> withoutFence(turn, node, off);
-                case ABSENT, SUSPECT, LAPSED -> { }
+                case ABSENT, SUSPECT, LAPSED -> {}
             }
         }
         giveUpWaiting(turn, turn.state().node(name));
@@ -53,16 +53,20 @@ final class PowerBack {
     static void answered(Turn turn, PowerOnReport report) {
         PowerOnOrder open = openOn(turn.state().node(report.node()));
         if (open == null || open.number() != report.order() || !open.by().equals(report.by())) {
-            PowerRules.refuse(turn, report.by() + " has no open order " + report.order() + " to switch " + report.node() + " on");
+            PowerRules.refuse(
+                    turn, report.by() + " has no open order " + report.order() + " to switch " + report.node() + " on");
             return;
         }
-        turn.decide(Rule.POWER_FENCING,
+        turn.decide(
+                Rule.POWER_FENCING,
                 new FenceEvent.PowerRestored(report.node(), report.order(), report.by(), report.on(), report.detail()));
     }
 
     /** Has all that the orders for the node named switched on. */
     static void want(Turn turn, NodeState node, String reason) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.PowerOnWanted(node.name(), node.fencing().off().levels(), reason));
+        turn.decide(
+                Rule.POWER_FENCING,
+                new FenceEvent.PowerOnWanted(node.name(), node.fencing().off().levels(), reason));
     }
 
     /** The person may be working on the machine. */
@@ -106,7 +110,8 @@ final class PowerBack {
                 && !state.settings().fencing().powerOnAfter().isZero();
         if (owed) {
             want(turn, node, "order " + off.orders().getLast().number() + " may have left an outlet off");
-        } else if ((node.isLive() || off.leftOff() == null) && PowerRules.passed(state, off.quietAt(), Silence.untilFenced(state, node))) {
+        } else if ((node.isLive() || off.leftOff() == null)
+                && PowerRules.passed(state, off.quietAt(), Silence.untilFenced(state, node))) {
             turn.observe(next -> FenceObservation.cutForgotten(next, node.name()));
         }
     }
@@ -121,7 +126,9 @@ final class PowerBack {
                 .reduce(Duration.ZERO, Duration::plus);
         String reason = Fencers.whyGivenUp(turn.state(), open.by(), open.byIncarnation(), open.orderedAt(), limit);
         if (reason != null) {
-            turn.decide(Rule.POWER_FENCING, new FenceEvent.PowerRestored(node.name(), open.number(), open.by(), false, reason));
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.PowerRestored(node.name(), open.number(), open.by(), false, reason));
         }
     }
 
@@ -136,15 +143,28 @@ final class PowerBack {
             leaveOff(turn, node, MOST_TRIES + " tries to switch it on have failed");
         } else if (tries == 0 || PowerRules.passed(state, off.ons().getLast().orderedAt(), PAUSE.multipliedBy(tries))) {
             List<FenceLevel> levels = levels(state, node);
-            Fencers.choose(state, node, levels, off.ons().stream().map(PowerOnOrder::by).toList())
-                    .ifPresent(by -> turn.decide(Rule.POWER_FENCING, new FenceEvent.PowerOnNode(
-                            node.name(), state.decisions() + 1, by.name(), by.incarnation(), PowerRules.names(levels), off.wanted())));
+            Fencers.choose(
+                            state,
+                            node,
+                            levels,
+                            off.ons().stream().map(PowerOnOrder::by).toList())
+                    .ifPresent(by -> turn.decide(
+                            Rule.POWER_FENCING,
+                            new FenceEvent.PowerOnNode(
+                                    node.name(),
+                                    state.decisions() + 1,
+                                    by.name(),
+                                    by.incarnation(),
+                                    PowerRules.names(levels),
+                                    off.wanted())));
         }
     }
 
     private static void leaveOff(Turn turn, NodeState node, String why) {
-        turn.decide(Rule.POWER_FENCING,
-                new FenceEvent.PowerLeftOff(node.name(), why + "; to switch it on, run 'holdfast fence on " + node.name() + "'"));
+        turn.decide(
+                Rule.POWER_FENCING,
+                new FenceEvent.PowerLeftOff(
+                        node.name(), why + "; to switch it on, run 'holdfast fence on " + node.name() + "'"));
     }
 
     /** A cut that was never ordered leaves nothing to wait for. */

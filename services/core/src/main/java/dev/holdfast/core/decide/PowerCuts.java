@@ -35,7 +35,9 @@ final class PowerCuts {
         NodeState node = turn.state().node(name);
         String reason = node.fencing().cut() == null ? null : whyVoid(turn.state(), node);
         if (reason != null) {
-            turn.decide(Rule.POWER_FENCING, new FenceEvent.FencingWithdrawn(name, node.fencing().cut().number(), reason, false));
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.FencingWithdrawn(name, node.fencing().cut().number(), reason, false));
         }
         fenceIfProven(turn, turn.state().node(name));
         repeatByHand(turn, turn.state().node(name));
@@ -52,10 +54,12 @@ final class PowerCuts {
             withdraw(turn, report, report.by() + " has no proof: " + report.detail());
         } else if (!cut.levels().contains(report.level())) {
             withdraw(turn, report, report.by() + " used level '" + report.level() + "', which the order does not name");
-        } else if (cut.purpose() != CutPurpose.TEST && !node.fencing().levels().get(report.level()).isTested()) {
+        } else if (cut.purpose() != CutPurpose.TEST
+                && !node.fencing().levels().get(report.level()).isTested()) {
             withdraw(turn, report, "level " + report.level() + " is not trusted any more");
         } else {
-            turn.decide(Rule.POWER_FENCING,
+            turn.decide(
+                    Rule.POWER_FENCING,
                     new FenceEvent.PowerReadOff(node.name(), cut.number(), report.by(), report.level(), report.took()));
         }
     }
@@ -65,9 +69,19 @@ final class PowerCuts {
         List<String> failed = tries(node, purpose).stream().map(CutOrder::by).toList();
         Optional<NodeState> fencer = Fencers.choose(turn.state(), node, levels, failed);
         List<Evidence> evidence = purpose == CutPurpose.FAILURE ? Testimony.of(turn.state(), node) : List.of();
-        fencer.ifPresent(by -> turn.decide(Rule.POWER_FENCING, evidence, new FenceEvent.FenceNode(
-                node.name(), node.incarnation(), reason, turn.state().decisions() + 1, by.name(), by.incarnation(), node.lastOffset(),
-                PowerRules.names(levels), purpose)));
+        fencer.ifPresent(by -> turn.decide(
+                Rule.POWER_FENCING,
+                evidence,
+                new FenceEvent.FenceNode(
+                        node.name(),
+                        node.incarnation(),
+                        reason,
+                        turn.state().decisions() + 1,
+                        by.name(),
+                        by.incarnation(),
+                        node.lastOffset(),
+                        PowerRules.names(levels),
+                        purpose)));
         return fencer.isPresent();
     }
 
@@ -84,7 +98,9 @@ final class PowerCuts {
     }
 
     private static boolean answers(FenceReport report, CutOrder order) {
-        return report.order() == order.number() && report.by().equals(order.by()) && report.incarnation().equals(order.incarnation());
+        return report.order() == order.number()
+                && report.by().equals(order.by())
+                && report.incarnation().equals(order.incarnation());
     }
 
     private static void withdraw(Turn turn, FenceReport report, String reason) {
@@ -98,9 +114,12 @@ final class PowerCuts {
             PowerRules.refuse(turn, "nobody asked " + report.by() + " to cut the power of " + report.node());
             return;
         }
-        PowerRules.refuse(turn, "order " + report.order() + " is closed"
-                + (node.liveness() == FENCED ? ": " + node.name() + " is already fenced" : ""));
-        if (report.confirmedOff() && report.incarnation().boot() == node.incarnation().boot()) {
+        PowerRules.refuse(
+                turn,
+                "order " + report.order() + " is closed"
+                        + (node.liveness() == FENCED ? ": " + node.name() + " is already fenced" : ""));
+        if (report.confirmedOff()
+                && report.incarnation().boot() == node.incarnation().boot()) {
             turn.observe(state -> FenceObservation.readAsOff(state, node.name(), report.level()));
         }
     }
@@ -117,7 +136,8 @@ final class PowerCuts {
         if (cut.purpose() == CutPurpose.FAILURE && node.liveness() == FENCED) {
             return node.name() + " is already fenced";
         }
-        if (cut.purpose() == CutPurpose.FAILURE && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset())) {
+        if (cut.purpose() == CutPurpose.FAILURE
+                && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset())) {
             return node.name() + " was heard from again";
         }
         Duration limit = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
@@ -141,25 +161,35 @@ final class PowerCuts {
 
     private static void repeatByHand(Turn turn, NodeState node) {
         PowerCut off = node.fencing().off();
-        if (off == null || node.fencing().cut() != null || !off.isUnanswered() || off.orders().getLast().purpose() != CutPurpose.BY_HAND) {
+        if (off == null
+                || node.fencing().cut() != null
+                || !off.isUnanswered()
+                || off.orders().getLast().purpose() != CutPurpose.BY_HAND) {
             return;
         }
         List<FenceLevel> levels = usable(turn.state(), node);
         int tries = tries(node, CutPurpose.BY_HAND).size();
         boolean mayRepeat = tries > 0 && tries < MOST_ORDERS && !levels.isEmpty() && whyNoOrders(turn.state()) == null;
         if (!mayRepeat || !order(turn, node, CutPurpose.BY_HAND, levels, "a person asked for it")) {
-            turn.decide(Rule.POWER_FENCING, new FenceEvent.PowerLeftOff(node.name(),
-                    "no node read its power as off; if it did go off, run 'holdfast fence on " + node.name() + "'"));
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.PowerLeftOff(
+                            node.name(),
+                            "no node read its power as off; if it did go off, run 'holdfast fence on " + node.name()
+                                    + "'"));
         }
     }
 
     /** F2. After the whole cluster was down, a silent machine is most likely still booting. */
     private static void orderForSilence(Turn turn, NodeState node) {
         ClusterState state = turn.state();
-        if (node.liveness() != SUSPECT || node.fencing().cut() != null || node.fencing().levels().isEmpty()) {
+        if (node.liveness() != SUSPECT
+                || node.fencing().cut() != null
+                || node.fencing().levels().isEmpty()) {
             return;
         }
-        Duration patience = state.settings().fencing().patienceFor(state.settings().timing());
+        Duration patience =
+                state.settings().fencing().patienceFor(state.settings().timing());
         boolean due = whyNoOrders(state) == null
                 && state.coldStart() == null
                 && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
@@ -168,7 +198,11 @@ final class PowerCuts {
                 && !state.guestsOn(node.name()).isEmpty();
         List<FenceLevel> levels = due ? usable(state, node) : List.of();
         if (!levels.isEmpty()) {
-            order(turn, node, CutPurpose.FAILURE, levels,
+            order(
+                    turn,
+                    node,
+                    CutPurpose.FAILURE,
+                    levels,
                     "silent since offset " + node.lastOffset() + " for " + DurationText.of(patience) + " or more");
         }
     }
@@ -176,9 +210,12 @@ final class PowerCuts {
     /** In rounds, so that a stall of the log counts as nothing; and in time, as heartbeats with news come sooner than others. */
     private static boolean isSilentFor(ClusterState state, NodeState node, Duration patience) {
         ClusterSettings settings = state.settings();
-        long rounds = Math.max(settings.suspectRounds(), Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
+        long rounds = Math.max(
+                settings.suspectRounds(),
+                Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
         long witnesses = node.bases().entrySet().stream()
-                .filter(base -> base.getValue().rounds() >= rounds && Testimony.counts(state, base.getKey(), base.getValue()))
+                .filter(base ->
+                        base.getValue().rounds() >= rounds && Testimony.counts(state, base.getKey(), base.getValue()))
                 .count();
         return witnesses >= Majority.WITNESSES && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
     }

@@ -28,7 +28,7 @@ final class PowerRules {
             case FenceReport report -> PowerCuts.answered(turn, report);
             case FenceCheck check -> LevelJudging.filed(turn, check);
             case PowerOnReport report -> PowerBack.answered(turn, report);
-            default -> { }
+            default -> {}
         }
         for (NodeState node : turn.state().nodes().values()) {
             if (node.fencing() != null) {
@@ -64,6 +64,9 @@ final class PowerRules {
     }
 
     static void refuse(Turn turn, String reason) {
-        turn.decide(Rule.R7_IGNORED, new ClusterEvent.RecordRefused(turn.input().at().topic(), turn.input().at().offset(), reason));
+        turn.decide(
+                Rule.R7_IGNORED,
+                new ClusterEvent.RecordRefused(
+                        turn.input().at().topic(), turn.input().at().offset(), reason));
     }
 }

@@ -24,7 +24,8 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
 
     /** Null while a voter has never named its roles. */
     static RoleLayout of(ClusterState state) {
-        List<NodeState> voters = state.settings().voters().stream().map(state::node).toList();
+        List<NodeState> voters =
+                state.settings().voters().stream().map(state::node).toList();
         return voters.stream().allMatch(voter -> voter.roles() != null) ? new RoleLayout(state, voters) : null;
     }
 
@@ -45,15 +46,19 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     }
 
     private NodeState only(Predicate<NodeRoles> role) {
-        List<NodeState> holders = voters.stream().filter(voter -> role.test(voter.roles().held())).toList();
+        List<NodeState> holders =
+                voters.stream().filter(voter -> role.test(voter.roles().held())).toList();
         return holders.size() == 1 ? holders.getFirst() : null;
     }
 
     /** The voter with the fewest guests, if the leader is the busiest and a move gains whoever is elected; else null. */
     NodeState quieterThan(NodeState leader) {
-        List<NodeState> others = voters.stream().filter(voter -> !voter.name().equals(leader.name())).toList();
+        List<NodeState> others = voters.stream()
+                .filter(voter -> !voter.name().equals(leader.name()))
+                .toList();
         int most = others.stream().mapToInt(RoleLayout::guests).max().orElseThrow();
-        NodeState quietest = others.stream().min(Comparator.comparingInt(RoleLayout::guests)).orElseThrow();
+        NodeState quietest =
+                others.stream().min(Comparator.comparingInt(RoleLayout::guests)).orElseThrow();
         boolean busiest = guests(leader) > most || guests(leader) == most && voters.size() <= MOST_TO_CHOOSE;
         return busiest && guests(quietest) < guests(leader) ? quietest : null;
     }
@@ -61,8 +66,10 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     /** Whether the layout has stood for long enough, and the pause after the last move is over. */
     boolean hasRested() {
         Duration now = state.clock().now();
-        return voters.stream().map(NodeState::roles).allMatch(roles ->
-                now.minus(roles.calmSince()).compareTo(RoleState.CALM) >= 0 && now.compareTo(roles.rest().until()) >= 0);
+        return voters.stream()
+                .map(NodeState::roles)
+                .allMatch(roles -> now.minus(roles.calmSince()).compareTo(RoleState.CALM) >= 0
+                        && now.compareTo(roles.rest().until()) >= 0);
     }
 
     /** Whether all voters are live and in sync, and nothing is suspect, moving, or closed to guests as for an upgrade. */
@@ -75,7 +82,9 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     }
 
     private boolean isReady(NodeState voter) {
-        return voter.isLive() && voter.roles().held().inSync() && voter.settingsVersion() == state.settings().version();
+        return voter.isLive()
+                && voter.roles().held().inSync()
+                && voter.settingsVersion() == state.settings().version();
     }
 
     private boolean isChanging(NodeState node) {
@@ -86,6 +95,8 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     private static boolean stays(GuestState guest) {
         GuestPhase phase = guest.phase();
         return guest.move() == null
-                && (phase instanceof GuestPhase.Running || phase instanceof GuestPhase.Idle || phase instanceof GuestPhase.Errored);
+                && (phase instanceof GuestPhase.Running
+                        || phase instanceof GuestPhase.Idle
+                        || phase instanceof GuestPhase.Errored);
     }
 }

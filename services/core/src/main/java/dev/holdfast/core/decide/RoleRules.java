@@ -26,7 +26,10 @@ final class RoleRules {
         if (layout == null) {
             return;
         }
-        NodeState moving = layout.voters().stream().filter(voter -> voter.roles().move() != null).findFirst().orElse(null);
+        NodeState moving = layout.voters().stream()
+                .filter(voter -> voter.roles().move() != null)
+                .findFirst()
+                .orElse(null);
         if (moving != null) {
             follow(turn, layout, moving);
         } else if (layout.leader() != null && layout.decider() != null) {
@@ -42,7 +45,12 @@ final class RoleRules {
     private static void begin(Turn turn, RoleLayout layout, NodeState leader, NodeState decider) {
         if (leader.roles().gaps().announcedUntil() != null) {
             if (!leader.roles().held().decides() && layout.isWell()) {
-                move(turn, decider, LeadingRole.DECISION_MAKER, leader, "the loss of " + leader.name() + " is rehearsed");
+                move(
+                        turn,
+                        decider,
+                        LeadingRole.DECISION_MAKER,
+                        leader,
+                        "the loss of " + leader.name() + " is rehearsed");
             }
         } else if (layout.hasRested()) {
             NodeState quieter = layout.quieterThan(leader);
@@ -58,16 +66,25 @@ final class RoleRules {
     private static void gather(Turn turn, RoleLayout layout) {
         NodeState leader = layout.leader();
         NodeState decider = layout.decider();
-        boolean gains = decider != null && !leader.roles().held().decides() && guests(decider) >= Math.max(1, guests(leader));
+        boolean gains =
+                decider != null && !leader.roles().held().decides() && guests(decider) >= Math.max(1, guests(leader));
         if (gains && layout.isWell()) {
-            move(turn, decider, LeadingRole.DECISION_MAKER, leader, "it follows the controller; " + loads(decider, leader));
+            move(
+                    turn,
+                    decider,
+                    LeadingRole.DECISION_MAKER,
+                    leader,
+                    "it follows the controller; " + loads(decider, leader));
         }
     }
 
     private static void follow(Turn turn, RoleLayout layout, NodeState from) {
         RoleMove move = from.roles().move();
         NodeState holder = move.role() == LeadingRole.CONTROLLER ? layout.leader() : layout.decider();
-        NodeState lost = layout.voters().stream().filter(voter -> !voter.isLive()).findFirst().orElse(null);
+        NodeState lost = layout.voters().stream()
+                .filter(voter -> !voter.isLive())
+                .findFirst()
+                .orElse(null);
         boolean left = holder != null && !holder.name().equals(from.name());
         boolean late = turn.state().clock().now().minus(move.begun()).compareTo(STEP_WITHIN) > 0;
         if (lost != null) {
@@ -81,7 +98,11 @@ final class RoleRules {
                 gather(turn, RoleLayout.of(turn.state()));
             }
         } else if (late) {
-            end(turn, from, false, "the " + move.role().words() + " did not move within " + STEP_WITHIN.toSeconds() + " s");
+            end(
+                    turn,
+                    from,
+                    false,
+                    "the " + move.role().words() + " did not move within " + STEP_WITHIN.toSeconds() + " s");
         }
     }
 

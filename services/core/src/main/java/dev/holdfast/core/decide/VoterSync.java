@@ -11,7 +11,9 @@ final class VoterSync {
     static String whyNeeded(ClusterState state, String node) {
         return state.settings().voters().stream()
                 .map(state::node)
-                .filter(voter -> !voter.name().equals(node) && voter.roles() != null && !voter.roles().held().inSync())
+                .filter(voter -> !voter.name().equals(node)
+                        && voter.roles() != null
+                        && !voter.roles().held().inSync())
                 .findFirst()
                 .map(voter -> "the log on " + voter.name() + " is not in sync")
                 .orElse(null);

@@ -49,16 +49,28 @@ final class WatchdogRules {
             return Answer.no(refusal);
         }
         String device = WatchdogDevice.nameIn(node.guardKind());
-        turn.decide(Rule.WATCHDOG, new WatchdogTestBegun(node.name(), new WatchdogTrial(
-                command.id(), device, node.incarnation(), !node.maintenance(), false, turn.state().clock().now(), null)));
+        turn.decide(
+                Rule.WATCHDOG,
+                new WatchdogTestBegun(
+                        node.name(),
+                        new WatchdogTrial(
+                                command.id(),
+                                device,
+                                node.incarnation(),
+                                !node.maintenance(),
+                                false,
+                                turn.state().clock().now(),
+                                null)));
         if (!node.maintenance()) {
             turn.decide(Rule.WATCHDOG, new NodeEvent.MaintenanceBegun(node.name()));
         }
-        return Answer.yes(node.name() + " gives its guests away, then stops feeding " + device + ", which must reset it");
+        return Answer.yes(
+                node.name() + " gives its guests away, then stops feeding " + device + ", which must reset it");
     }
 
     static void run(Turn turn) {
-        if (turn.input().body() instanceof Heartbeat beat && saysNotFed(turn.state().node(beat.node()), beat)) {
+        if (turn.input().body() instanceof Heartbeat beat
+                && saysNotFed(turn.state().node(beat.node()), beat)) {
             turn.observe(state -> WatchdogFold.unfed(state, beat));
         }
         for (NodeState node : turn.state().nodes().values()) {
@@ -79,7 +91,8 @@ final class WatchdogRules {
             }
         }
         if (!node.isLive()) {
-            return node.name() + " is " + node.liveness().name().toLowerCase(Locale.ROOT) + "; only a live node can be tested";
+            return node.name() + " is " + node.liveness().name().toLowerCase(Locale.ROOT)
+                    + "; only a live node can be tested";
         }
         if (!WatchdogDevice.isNamedBy(node.guardKind())) {
             return node.name() + " has no watchdog device; set 'watchdog' in its node.yaml and restart it";
@@ -91,7 +104,8 @@ final class WatchdogRules {
         for (GuestState guest : state.guestsOn(node.name())) {
             Candidates others = Candidates.of(state, guest, node.name());
             if (guest.isWanted() && others.best() == null) {
-                return "no node can take " + guest.name() + ", so stop it first: " + String.join("; ", others.refused());
+                return "no node can take " + guest.name() + ", so stop it first: "
+                        + String.join("; ", others.refused());
             }
         }
         return null;
@@ -111,7 +125,8 @@ final class WatchdogRules {
 
     private static void step(Turn turn, NodeState node, WatchdogTrial trial) {
         Duration waited = turn.state().clock().now().minus(trial.since());
-        boolean rebooted = node.incarnation().boot() > trial.incarnation().boot() && !node.isOfMachineBefore(trial.incarnation());
+        boolean rebooted =
+                node.incarnation().boot() > trial.incarnation().boot() && !node.isOfMachineBefore(trial.incarnation());
         boolean ended = node.liveness() == Liveness.LAPSED || node.liveness() == Liveness.STOPPED;
         if (rebooted && trial.unfed() != null) {
             judgeReset(turn, node, trial);
@@ -132,9 +147,16 @@ final class WatchdogRules {
         String obstacle = empty ? obstacleToReset(state) : "guests are still on " + node.name();
         obstacle = obstacle != null ? obstacle : VoterSync.whyNeeded(state, node.name());
         if (obstacle == null && node.isLive()) {
-            turn.decide(Rule.WATCHDOG, new WatchdogTestBegun(node.name(), trial.orderedAt(state.clock().now())));
+            turn.decide(
+                    Rule.WATCHDOG,
+                    new WatchdogTestBegun(
+                            node.name(), trial.orderedAt(state.clock().now())));
         } else if (waited.compareTo(MOVED_WITHIN) > 0) {
-            abandon(turn, node, trial, "after " + DurationText.of(MOVED_WITHIN) + " " + (obstacle == null ? "it is silent" : obstacle));
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    "after " + DurationText.of(MOVED_WITHIN) + " " + (obstacle == null ? "it is silent" : obstacle));
         }
     }
 
@@ -142,11 +164,21 @@ final class WatchdogRules {
         UnfedBeats unfed = trial.unfed();
         if (unfed == null && waited.compareTo(OBEYED_WITHIN) > 0) {
             abandon(turn, node, trial, node.name() + " did not report that it stopped feeding; see its logs/node.log");
-        } else if (unfed != null && unfed.lasted().compareTo(never(unfed, turn.state().settings().timing())) > 0) {
-            judge(turn, node, trial, false, "no reset " + DurationText.of(unfed.lasted()) + " after the last feed; its timeout is "
-                    + DurationText.of(unfed.wd()));
+        } else if (unfed != null
+                && unfed.lasted().compareTo(never(unfed, turn.state().settings().timing())) > 0) {
+            judge(
+                    turn,
+                    node,
+                    trial,
+                    false,
+                    "no reset " + DurationText.of(unfed.lasted()) + " after the last feed; its timeout is "
+                            + DurationText.of(unfed.wd()));
         } else if (waited.compareTo(BACK_WITHIN) > 0) {
-            abandon(turn, node, trial, node.name() + " fell silent and was not back after " + DurationText.of(BACK_WITHIN));
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    node.name() + " fell silent and was not back after " + DurationText.of(BACK_WITHIN));
         }
     }
 
@@ -158,11 +190,16 @@ final class WatchdogRules {
         Timing timing = turn.state().settings().timing();
         UnfedBeats unfed = trial.unfed();
         Duration limit = unfed.wd().plus(timing.margin());
-        String seen = "the last heartbeat before the reset came " + DurationText.of(unfed.lasted()) + " after the last feed";
+        String seen =
+                "the last heartbeat before the reset came " + DurationText.of(unfed.lasted()) + " after the last feed";
         if (unfed.lasted().plus(timing.beat()).plus(WatchdogDevice.TIME_TO_KILL).compareTo(unfed.wd()) < 0) {
             abandon(turn, node, trial, seen + ", too early for a timeout of " + DurationText.of(unfed.wd()));
         } else {
-            judge(turn, node, trial, unfed.lasted().compareTo(limit) <= 0,
+            judge(
+                    turn,
+                    node,
+                    trial,
+                    unfed.lasted().compareTo(limit) <= 0,
                     seen + " (timeout " + DurationText.of(unfed.wd()) + ", limit " + DurationText.of(limit) + ")");
         }
     }

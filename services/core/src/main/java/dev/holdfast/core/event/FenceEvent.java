@@ -35,8 +35,16 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param purpose why the power is cut
      */
     record FenceNode(
-            String node, Incarnation incarnation, String reason, long order, String by, Incarnation byIncarnation,
-            long lastOffset, List<String> levels, CutPurpose purpose) implements PowerOrder {
+            String node,
+            Incarnation incarnation,
+            String reason,
+            long order,
+            String by,
+            Incarnation byIncarnation,
+            long lastOffset,
+            List<String> levels,
+            CutPurpose purpose)
+            implements PowerOrder {
 
         public FenceNode {
             levels = List.copyOf(levels);
@@ -59,8 +67,8 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param reason why, for people
      */
     record PowerOnNode(
-            String node, long order, String by, Incarnation byIncarnation, List<String> levels,
-            String reason) implements PowerOrder {
+            String node, long order, String by, Incarnation byIncarnation, List<String> levels, String reason)
+            implements PowerOrder {
 
         public PowerOnNode {
             levels = List.copyOf(levels);
@@ -185,7 +193,8 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param needsTest true if only a test makes it trusted again
      */
     record FenceLevelJudged(
-            String node, String level, String digest, LevelProof proof, String reason, boolean needsTest) implements FenceEvent {
+            String node, String level, String digest, LevelProof proof, String reason, boolean needsTest)
+            implements FenceEvent {
 
         @Override
         public String summary() {
@@ -232,7 +241,8 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param news what was seen, for people
      * @param failed true if that is why the test fails, once the power is on again
      */
-    record FenceTestAdvanced(String node, String commandId, FenceTestStage stage, String news, boolean failed) implements FenceEvent {
+    record FenceTestAdvanced(String node, String commandId, FenceTestStage stage, String news, boolean failed)
+            implements FenceEvent {
 
         @Override
         public String summary() {
@@ -249,7 +259,8 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param passed whether the node, and only it, lost its power
      * @param result what was seen, and what to do next
      */
-    record FenceTestEnded(String node, String commandId, String level, boolean passed, String result) implements FenceEvent {
+    record FenceTestEnded(String node, String commandId, String level, boolean passed, String result)
+            implements FenceEvent {
 
         @Override
         public String summary() {

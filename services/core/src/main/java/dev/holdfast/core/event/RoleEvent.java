@@ -15,7 +15,8 @@ public sealed interface RoleEvent extends NodeEvent {
      * @param to the node that is to hold it
      * @param reason why
      */
-    record MoveRoles(String node, Incarnation incarnation, LeadingRole role, String to, String reason) implements RoleEvent {
+    record MoveRoles(String node, Incarnation incarnation, LeadingRole role, String to, String reason)
+            implements RoleEvent {
 
         @Override
         public String summary() {

@@ -22,7 +22,8 @@ public sealed interface WatchdogEvent extends NodeEvent {
 
         @Override
         public String summary() {
-            return "test of the watchdog of " + node + ": " + (trial.ordered() ? "it stops feeding " + trial.device() : "guests move away");
+            return "test of the watchdog of " + node + ": "
+                    + (trial.ordered() ? "it stops feeding " + trial.device() : "guests move away");
         }
     }
 
@@ -34,7 +35,8 @@ public sealed interface WatchdogEvent extends NodeEvent {
      * @param verdict what it showed; null if it showed nothing
      * @param abandoned why it showed nothing; null if there is a verdict
      */
-    record WatchdogJudged(String node, String commandId, WatchdogVerdict verdict, String abandoned) implements WatchdogEvent {
+    record WatchdogJudged(String node, String commandId, WatchdogVerdict verdict, String abandoned)
+            implements WatchdogEvent {
 
         @Override
         public String summary() {

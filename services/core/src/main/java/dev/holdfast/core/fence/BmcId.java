@@ -19,7 +19,9 @@ public final class BmcId {
 
     /** Whether that text can tell one machine from another. */
     public static boolean isId(String text) {
-        return text != null && FORM.matcher(text).matches() && !UNSET.matcher(text).matches();
+        return text != null
+                && FORM.matcher(text).matches()
+                && !UNSET.matcher(text).matches();
     }
 
     /** Whether both are ids, and the same one in any byte order. */
@@ -35,7 +37,10 @@ public final class BmcId {
     }
 
     private static String swapped(String id) {
-        return reversed(id.substring(0, 8)) + reversed(id.substring(8, 12)) + reversed(id.substring(12, 16)) + id.substring(16);
+        return reversed(id.substring(0, 8))
+                + reversed(id.substring(8, 12))
+                + reversed(id.substring(12, 16))
+                + id.substring(16);
     }
 
     private static String reversed(String digits) {

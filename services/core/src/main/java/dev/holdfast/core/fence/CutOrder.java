@@ -17,8 +17,14 @@ import java.util.List;
  * @param lastOffset offset of the newest heartbeat of the victim at that time
  */
 public record CutOrder(
-        long number, CutPurpose purpose, Incarnation incarnation, String by, Incarnation byIncarnation, List<String> levels,
-        Duration orderedAt, long lastOffset) {
+        long number,
+        CutPurpose purpose,
+        Incarnation incarnation,
+        String by,
+        Incarnation byIncarnation,
+        List<String> levels,
+        Duration orderedAt,
+        long lastOffset) {
 
     public CutOrder {
         levels = List.copyOf(levels);

@@ -20,7 +20,11 @@ import java.util.Map;
  * @param timeout time limit of one run of the agent
  */
 public record FenceLevel(
-        String name, String agent, Map<String, String> options, Map<String, String> secrets, List<String> outlets,
+        String name,
+        String agent,
+        Map<String, String> options,
+        Map<String, String> secrets,
+        List<String> outlets,
         Duration timeout) {
 
     public FenceLevel {
@@ -43,13 +47,16 @@ public record FenceLevel(
 
     /** What it switches, for people: "outlet 4 of 10.77.9.20". */
     public String device() {
-        return plugs().isEmpty() ? "the BMC at " + address() : "outlet " + String.join(" or ", plugs()) + " of " + address();
+        return plugs().isEmpty()
+                ? "the BMC at " + address()
+                : "outlet " + String.join(" or ", plugs()) + " of " + address();
     }
 
     /** SHA-256, in hexadecimal digits, of all that decides which machine is switched: agent, options and outlets. */
     public String digest() {
         StringBuilder text = new StringBuilder(agent);
-        options.forEach((option, value) -> text.append('\n').append(option).append('=').append(value));
+        options.forEach(
+                (option, value) -> text.append('\n').append(option).append('=').append(value));
         outlets.forEach(outlet -> text.append("\n\n").append(outlet));
         try {
             byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);

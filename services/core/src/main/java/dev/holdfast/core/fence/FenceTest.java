@@ -16,7 +16,12 @@ import java.time.Instant;
  * @param failure why it has failed, while the power is switched on again; null if it has not
  */
 public record FenceTest(
-        String commandId, String level, Instant at, Incarnation incarnation, FenceTestStage stage, Duration since,
+        String commandId,
+        String level,
+        Instant at,
+        Incarnation incarnation,
+        FenceTestStage stage,
+        Duration since,
         String failure) {
 
     /** The test in its next stage. */

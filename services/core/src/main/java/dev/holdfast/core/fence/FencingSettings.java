@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  * @param retest when in each quarter the levels are tested again, such as "first sunday 03:00"; null for never
  * @param nodes the levels of each node, in the order in which they are tried
  */
-public record FencingSettings(Duration patience, Duration powerOnAfter, String retest, Map<String, List<FenceLevel>> nodes) {
+public record FencingSettings(
+        Duration patience, Duration powerOnAfter, String retest, Map<String, List<FenceLevel>> nodes) {
 
     public FencingSettings {
         nodes = Sorted.map(nodes);
@@ -43,12 +44,16 @@ public record FencingSettings(Duration patience, Duration powerOnAfter, String r
 
     /** The levels of that node with those names, in the order in which they are tried. */
     public List<FenceLevel> levels(String node, List<String> names) {
-        return levelsOf(node).stream().filter(level -> names.contains(level.name())).toList();
+        return levelsOf(node).stream()
+                .filter(level -> names.contains(level.name()))
+                .toList();
     }
 
     /** The level of that node with that name. */
     public Optional<FenceLevel> level(String node, String name) {
-        return levelsOf(node).stream().filter(level -> level.name().equals(name)).findFirst();
+        return levelsOf(node).stream()
+                .filter(level -> level.name().equals(name))
+                .findFirst();
     }
 
     /** The levels of that node; empty if it has none. */

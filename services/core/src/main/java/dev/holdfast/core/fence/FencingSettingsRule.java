@@ -39,7 +39,8 @@ public final class FencingSettingsRule {
     private static final Set<String> FALSE_SUCCESS =
             Set.of("action", "option", "delay", "missing_as_off", "plug_separator", "port_as_ip", "help", "version");
 
-    private static final Set<String> SECRET_OPTIONS = Set.of("password", "passwd", "snmp_priv_passwd", "hexadecimal_kg", "token");
+    private static final Set<String> SECRET_OPTIONS =
+            Set.of("password", "passwd", "snmp_priv_passwd", "hexadecimal_kg", "token");
     private static final Set<String> RUNS_PROGRAMS = Set.of("debug", "debug_file", "ssh_options", "exec");
 
     /** Options that tell apart the machines behind one address. */
@@ -63,7 +64,11 @@ public final class FencingSettingsRule {
             rule.retest(settings.retest());
         }
         settings.nodes().forEach((node, levels) -> {
-            rule.require(nodes.contains(node), "nodes." + node, null, "is no node; the nodes are " + String.join(", ", nodes));
+            rule.require(
+                    nodes.contains(node),
+                    "nodes." + node,
+                    null,
+                    "is no node; the nodes are " + String.join(", ", nodes));
             rule.levels(node, levels);
         });
         return List.copyOf(rule.found);
@@ -94,8 +99,16 @@ public final class FencingSettingsRule {
     }
 
     private void agent(String path, String agent) {
-        require(AGENT.matcher(agent).matches(), path, agent, "must be the name of a fence agent without a path, such as fence_ipmilan");
-        require(!STORAGE_AGENTS.contains(agent), path, null, agent + " cuts off storage, not power: the guests would run on");
+        require(
+                AGENT.matcher(agent).matches(),
+                path,
+                agent,
+                "must be the name of a fence agent without a path, such as fence_ipmilan");
+        require(
+                !STORAGE_AGENTS.contains(agent),
+                path,
+                null,
+                agent + " cuts off storage, not power: the guests would run on");
         require(!POWERLESS_AGENTS.contains(agent), path, null, agent + " does not cut power: the guests would run on");
     }
 
@@ -104,16 +117,27 @@ public final class FencingSettingsRule {
         level.options().forEach((option, value) -> {
             String field = path + ".options." + option;
             optionName(field, option);
-            require(!"method".equals(option) || "onoff".equalsIgnoreCase(value), field, null,
+            require(
+                    !"method".equals(option) || "onoff".equalsIgnoreCase(value),
+                    field,
+                    null,
                     "is not allowed: it can report success for a machine that runs");
-            require(!SECRET_OPTIONS.contains(plain(option)), field, null,
-                    "a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {" + option + ": NAME}");
+            require(
+                    !SECRET_OPTIONS.contains(plain(option)),
+                    field,
+                    null,
+                    "a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {" + option
+                            + ": NAME}");
             require(isOneLine(value), field, null, "must be one line of at most " + LONGEST_VALUE + " characters");
         });
         level.secrets().forEach((option, secret) -> {
             String field = path + ".secrets." + option;
             optionName(field, option);
-            require(!choosesMachine(plain(option)), field, null, "decides what is switched, and how: it belongs in options");
+            require(
+                    !choosesMachine(plain(option)),
+                    field,
+                    null,
+                    "decides what is switched, and how: it belongs in options");
             require(!level.options().containsKey(option), field, null, "is also in options: give it once");
             require(NAME.matcher(secret).matches(), field, null, "is the name of a secret, and " + NAME_RULE);
         });
@@ -121,26 +145,50 @@ public final class FencingSettingsRule {
 
     private void optionName(String field, String option) {
         String name = plain(option);
-        require(OPTION.matcher(option).matches(), field, null, "must be the name of an option: small letters, digits, - and _");
-        require(!FALSE_SUCCESS.contains(name), field, null, "is not allowed: it can report success for a machine that runs");
+        require(
+                OPTION.matcher(option).matches(),
+                field,
+                null,
+                "must be the name of an option: small letters, digits, - and _");
+        require(
+                !FALSE_SUCCESS.contains(name),
+                field,
+                null,
+                "is not allowed: it can report success for a machine that runs");
         boolean namesFile = name.endsWith("_script") || name.endsWith("_path") && !"api_path".equals(name);
-        require(!RUNS_PROGRAMS.contains(name) && !namesFile, field, null,
+        require(
+                !RUNS_PROGRAMS.contains(name) && !namesFile,
+                field,
+                null,
                 "is not allowed: it would let the settings run a program or write a file on each node");
     }
 
     /** The digest of a level leaves its secrets out, so no secret may lead to another machine. */
     private static boolean choosesMachine(String option) {
-        return Set.of("ip", "ipaddr", "ipport", "plug", "port", "method").contains(option) || BEHIND_ADDRESS.contains(option);
+        return Set.of("ip", "ipaddr", "ipport", "plug", "port", "method").contains(option)
+                || BEHIND_ADDRESS.contains(option);
     }
 
     private void outlets(String path, FenceLevel level) {
         String field = path + ".outlets";
         atMost(field, level.outlets().size(), MOST_OUTLETS, "outlets");
-        require(level.outlets().isEmpty() || !level.options().containsKey("plug") && !level.options().containsKey("port"), field, null,
+        require(
+                level.outlets().isEmpty()
+                        || !level.options().containsKey("plug")
+                                && !level.options().containsKey("port"),
+                field,
+                null,
                 "is given beside the option plug: use 'outlets' alone");
-        require(Set.copyOf(level.outlets()).size() == level.outlets().size(), field, null, "must name each outlet once");
+        require(
+                Set.copyOf(level.outlets()).size() == level.outlets().size(),
+                field,
+                null,
+                "must name each outlet once");
         for (String outlet : level.plugs()) {
-            require(isOneLine(outlet) && !outlet.isBlank() && !outlet.contains(","), field, null,
+            require(
+                    isOneLine(outlet) && !outlet.isBlank() && !outlet.contains(","),
+                    field,
+                    null,
                     "must list each outlet by itself, without a comma: outlets: [4, 12]");
         }
     }
@@ -149,7 +197,8 @@ public final class FencingSettingsRule {
     private void ownDevice(String path, String node, FenceLevel level) {
         boolean hasAddress = !level.address().equals(level.agent());
         String device = hasAddress
-                ? level.address().toLowerCase(Locale.ROOT) + BEHIND_ADDRESS.stream().map(level.options()::get).toList()
+                ? level.address().toLowerCase(Locale.ROOT)
+                        + BEHIND_ADDRESS.stream().map(level.options()::get).toList()
                 : level.agent() + level.options();
         (level.plugs().isEmpty() ? Stream.of("") : level.plugs().stream()).forEach(outlet -> {
             String owner = owners.computeIfAbsent(device + "\n" + outlet, unused -> node);
@@ -172,7 +221,10 @@ public final class FencingSettingsRule {
     }
 
     private void within(String field, Duration value, Duration least, Duration most) {
-        require(value.compareTo(least) >= 0 && value.compareTo(most) <= 0, field, value.isNegative() ? null : DurationText.of(value),
+        require(
+                value.compareTo(least) >= 0 && value.compareTo(most) <= 0,
+                field,
+                value.isNegative() ? null : DurationText.of(value),
                 "must be " + DurationText.of(least) + " to " + DurationText.of(most));
     }
 

@@ -13,5 +13,4 @@ import java.time.Instant;
  * @param at the reader's wall clock, for people
  * @param loggedAt log time at which it was filed
  */
-public record LevelReading(Power power, String machine, Duration took, String detail, Instant at, Duration loggedAt) {
-}
+public record LevelReading(Power power, String machine, Duration took, String detail, Instant at, Duration loggedAt) {}

@@ -21,8 +21,16 @@ import java.util.Optional;
  * @param triedAt wall clock of the command of the last test that began; null if none did
  */
 public record LevelState(
-        String digest, LevelProof proof, String reason, boolean needsTest, Map<String, LevelReading> readings,
-        LevelReading lastOn, boolean fresh, Duration offAt, Instant testedAt, Instant triedAt) {
+        String digest,
+        LevelProof proof,
+        String reason,
+        boolean needsTest,
+        Map<String, LevelReading> readings,
+        LevelReading lastOn,
+        boolean fresh,
+        Duration offAt,
+        Instant testedAt,
+        Instant triedAt) {
 
     /** How long a reading counts, in log time. */
     public static final Duration FRESH_FOR = Duration.ofHours(24);
@@ -33,7 +41,8 @@ public record LevelState(
 
     /** A level of which nothing is known. */
     public static LevelState untested(String digest) {
-        return new LevelState(digest, LevelProof.NONE, "it was never tested", false, Map.of(), null, false, null, null, null);
+        return new LevelState(
+                digest, LevelProof.NONE, "it was never tested", false, Map.of(), null, false, null, null, null);
     }
 
     public boolean isTested() {
@@ -50,12 +59,15 @@ public record LevelState(
         if (!isTested()) {
             return reason;
         }
-        return fresh ? null : lastOn == null ? "no node has read its power as on yet" : "no node has read its power as on for 24 h";
+        return fresh
+                ? null
+                : lastOn == null ? "no node has read its power as on yet" : "no node has read its power as on for 24 h";
     }
 
     /** The age of its last "on" by that wall clock, for people; empty if there was none. */
     public Optional<Duration> sinceLastOn(Instant now) {
-        return Optional.ofNullable(lastOn).map(on -> now.isBefore(on.at()) ? Duration.ZERO : Duration.between(on.at(), now));
+        return Optional.ofNullable(lastOn)
+                .map(on -> now.isBefore(on.at()) ? Duration.ZERO : Duration.between(on.at(), now));
     }
 
     public LevelState withProof(LevelProof next, String why, boolean onlyByTest) {

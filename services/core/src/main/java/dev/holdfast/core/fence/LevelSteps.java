@@ -105,12 +105,11 @@ public record LevelSteps(List<Run> todo, String failure) {
         if (answer == run.expected()) {
             return new LevelSteps(todo.subList(1, todo.size()), null);
         }
-        String why =
-                switch (answer) {
-                    case UNKNOWN -> detail;
-                    case ON -> "still on after it was switched off";
-                    case OFF -> "read as off before it was switched; this agent says that of an unknown outlet too";
-                };
+        String why = switch (answer) {
+            case UNKNOWN -> detail;
+            case ON -> "still on after it was switched off";
+            case OFF -> "read as off before it was switched; this agent says that of an unknown outlet too";
+        };
         return new LevelSteps(List.of(), run.outlet().isEmpty() ? why : "outlet " + run.outlet() + ": " + why);
     }
 }

@@ -19,7 +19,11 @@ import java.util.function.UnaryOperator;
  * @param bootedAt log time at which it last joined from another boot; null if it has not
  */
 public record NodeFencing(
-        CutOrder cut, Map<String, LevelState> levels, FenceTest test, PowerCut off, List<Duration> restoredAt,
+        CutOrder cut,
+        Map<String, LevelState> levels,
+        FenceTest test,
+        PowerCut off,
+        List<Duration> restoredAt,
         Duration bootedAt) {
 
     /** That of a node without levels. */

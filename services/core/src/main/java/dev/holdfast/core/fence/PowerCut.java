@@ -20,8 +20,17 @@ import java.util.List;
  * @param leftOff why it stays off until a person switches it on; null if it does not
  */
 public record PowerCut(
-        CutPurpose purpose, List<String> levels, List<CutOrder> orders, Duration quietAt, String proof, String provenBy,
-        long provenAtOffset, Duration fencedAt, String wanted, List<PowerOnOrder> ons, String leftOff) {
+        CutPurpose purpose,
+        List<String> levels,
+        List<CutOrder> orders,
+        Duration quietAt,
+        String proof,
+        String provenBy,
+        long provenAtOffset,
+        Duration fencedAt,
+        String wanted,
+        List<PowerOnOrder> ons,
+        String leftOff) {
 
     public PowerCut {
         levels = List.copyOf(levels);
@@ -57,7 +66,8 @@ public record PowerCut(
     /** With other closed orders, whose agents have all ended at that log time. */
     public PowerCut withOrders(List<CutOrder> closed, Duration quiet) {
         Duration later = quiet.compareTo(quietAt) > 0 ? quiet : quietAt;
-        return new PowerCut(purpose, levels, closed, later, proof, provenBy, provenAtOffset, fencedAt, wanted, ons, leftOff);
+        return new PowerCut(
+                purpose, levels, closed, later, proof, provenBy, provenAtOffset, fencedAt, wanted, ons, leftOff);
     }
 
     public PowerCut withProof(String text, String level, long offset) {
@@ -65,19 +75,23 @@ public record PowerCut(
     }
 
     public PowerCut withFencedAt(Duration now) {
-        return new PowerCut(purpose, levels, orders, quietAt, proof, provenBy, provenAtOffset, now, wanted, ons, leftOff);
+        return new PowerCut(
+                purpose, levels, orders, quietAt, proof, provenBy, provenAtOffset, now, wanted, ons, leftOff);
     }
 
     /** To be switched on by those levels, with all tries anew. */
     public PowerCut withWanted(List<String> byLevels, String reason) {
-        return new PowerCut(purpose, byLevels, orders, quietAt, proof, provenBy, provenAtOffset, fencedAt, reason, List.of(), null);
+        return new PowerCut(
+                purpose, byLevels, orders, quietAt, proof, provenBy, provenAtOffset, fencedAt, reason, List.of(), null);
     }
 
     public PowerCut withOns(List<PowerOnOrder> next) {
-        return new PowerCut(purpose, levels, orders, quietAt, proof, provenBy, provenAtOffset, fencedAt, wanted, next, leftOff);
+        return new PowerCut(
+                purpose, levels, orders, quietAt, proof, provenBy, provenAtOffset, fencedAt, wanted, next, leftOff);
     }
 
     public PowerCut withLeftOff(String reason) {
-        return new PowerCut(purpose, levels, orders, quietAt, proof, provenBy, provenAtOffset, fencedAt, null, List.of(), reason);
+        return new PowerCut(
+                purpose, levels, orders, quietAt, proof, provenBy, provenAtOffset, fencedAt, null, List.of(), reason);
     }
 }

@@ -12,5 +12,4 @@ import java.time.Duration;
  * @param orderedAt log time at which it was given
  * @param open true until it has failed
  */
-public record PowerOnOrder(long number, String by, Incarnation byIncarnation, Duration orderedAt, boolean open) {
-}
+public record PowerOnOrder(long number, String by, Incarnation byIncarnation, Duration orderedAt, boolean open) {}

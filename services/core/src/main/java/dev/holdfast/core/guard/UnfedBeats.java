@@ -9,10 +9,7 @@ import java.time.Duration;
  * @param last reading of the node's clock at the last of them
  * @param wd the watchdog timeout that the first of them named
  */
-public record UnfedBeats(
-        Duration first,
-        Duration last,
-        Duration wd) {
+public record UnfedBeats(Duration first, Duration last, Duration wd) {
 
     /** For at least this long the device did not reset the machine. */
     public Duration lasted() {

@@ -60,7 +60,8 @@ public record WatchdogDevice(String name, List<Duration> timeouts) {
                 .filter(each -> each.compareTo(cluster.wd()) >= 0)
                 .findFirst()
                 .orElse(timeouts.getLast());
-        Duration lacking = longer(Duration.ZERO, LATE_BY.plus(timeout.dividedBy(LATE_BY_PARTS)).minus(cluster.margin()));
+        Duration lacking = longer(
+                Duration.ZERO, LATE_BY.plus(timeout.dividedBy(LATE_BY_PARTS)).minus(cluster.margin()));
         Duration wd = timeout.plus(lacking);
         Duration lease = cluster.lease().plus(longer(TIME_TO_KILL.plus(lacking), wd.minus(cluster.wd())));
         Duration longestFeed = timeout.minus(TIME_TO_KILL).dividedBy(2);

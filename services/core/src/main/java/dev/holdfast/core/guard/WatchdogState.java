@@ -8,11 +8,7 @@ package dev.holdfast.core.guard;
  * @param ended id of the command whose test ended last; null if none has
  * @param abandoned why that test ended without a verdict; null if it had one
  */
-public record WatchdogState(
-        WatchdogVerdict verdict,
-        WatchdogTrial trial,
-        String ended,
-        String abandoned) {
+public record WatchdogState(WatchdogVerdict verdict, WatchdogTrial trial, String ended, String abandoned) {
 
     public static final WatchdogState NONE = new WatchdogState(null, null, null, null);
 

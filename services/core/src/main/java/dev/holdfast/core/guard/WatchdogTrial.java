@@ -30,7 +30,8 @@ public record WatchdogTrial(
 
     /** The test after one more heartbeat that says the device is not fed. */
     public WatchdogTrial heard(Duration sentAt, Duration wd) {
-        UnfedBeats next = unfed == null ? new UnfedBeats(sentAt, sentAt, wd) : new UnfedBeats(unfed.first(), sentAt, unfed.wd());
+        UnfedBeats next =
+                unfed == null ? new UnfedBeats(sentAt, sentAt, wd) : new UnfedBeats(unfed.first(), sentAt, unfed.wd());
         return new WatchdogTrial(commandId, device, incarnation, ownsMaintenance, ordered, since, next);
     }
 }

@@ -10,8 +10,4 @@ import dev.holdfast.core.node.Incarnation;
  * @param passed whether the machine was reset in time
  * @param result what was seen, for people
  */
-public record WatchdogVerdict(
-        String device,
-        Incarnation incarnation,
-        boolean passed,
-        String result) {}
+public record WatchdogVerdict(String device, Incarnation incarnation, boolean passed, String result) {}

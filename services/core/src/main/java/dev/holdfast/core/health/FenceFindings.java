@@ -22,12 +22,14 @@ public final class FenceFindings {
     public static boolean works(String node, LevelState level) {
         return level.isUsable()
                 && level.readings().entrySet().stream()
-                        .anyMatch(reading -> !reading.getKey().equals(node) && reading.getValue().power() == Power.ON);
+                        .anyMatch(reading -> !reading.getKey().equals(node)
+                                && reading.getValue().power() == Power.ON);
     }
 
     /** None for a node that the settings give no level: that is the operator's choice. */
     static List<Finding> of(ClusterSettings settings, NodeState node) {
-        List<FenceLevel> levels = settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
+        List<FenceLevel> levels =
+                settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
         NodeFencing fencing = NodeFencing.of(node);
         String name = node.name();
         if (levels.isEmpty() || fencing.test() != null) {
@@ -37,10 +39,13 @@ public final class FenceFindings {
             return List.of(Finding.warning(
                     Finding.Area.FENCING,
                     name,
-                    "Node " + name + " is not switched on again: " + fencing.off().leftOff(),
+                    "Node " + name + " is not switched on again: "
+                            + fencing.off().leftOff(),
                     "run './holdfast fence on " + name + "'"));
         }
-        if (!node.isLive() || fencing.off() != null || levels.stream().anyMatch(level -> works(name, fencing.level(level)))) {
+        if (!node.isLive()
+                || fencing.off() != null
+                || levels.stream().anyMatch(level -> works(name, fencing.level(level)))) {
             return List.of();
         }
         String reasons = levels.stream()

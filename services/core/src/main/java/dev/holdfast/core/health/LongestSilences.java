@@ -48,7 +48,9 @@ public final class LongestSilences {
             return;
         }
         if (before.measured().size() >= Majority.WITNESSES) {
-            keep(beat.node(), Majority.provenByWitnesses(List.copyOf(before.measured().values())));
+            keep(
+                    beat.node(),
+                    Majority.provenByWitnesses(List.copyOf(before.measured().values())));
         }
         // Heartbeats that are written into a stall all quote the same acknowledgement.
         if (beat.ackedOffset() > before.beat().ackedOffset()) {

@@ -19,8 +19,17 @@ import java.time.Instant;
  * @param commandId id of the command that asked for it; null if none did
  */
 public record FenceCheck(
-        String node, String level, String by, String digest, Power power, String machine, Duration took, String detail,
-        Instant at, String commandId) implements Message {
+        String node,
+        String level,
+        String by,
+        String digest,
+        Power power,
+        String machine,
+        Duration took,
+        String detail,
+        Instant at,
+        String commandId)
+        implements Message {
 
     @Override
     public String summary() {

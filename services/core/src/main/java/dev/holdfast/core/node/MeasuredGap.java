@@ -24,8 +24,8 @@ public record MeasuredGap(int losses, Duration longest) {
 
     public MeasuredGap {
         if (losses < 0 || longest.isNegative() || longest.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("gap is " + longest.toMillis() + " ms in " + losses + " losses; it must be 0 to "
-                    + DurationText.of(LONGEST) + ", in 0 or more losses");
+            throw new IllegalArgumentException("gap is " + longest.toMillis() + " ms in " + losses
+                    + " losses; it must be 0 to " + DurationText.of(LONGEST) + ", in 0 or more losses");
         }
     }
 
@@ -39,6 +39,7 @@ public record MeasuredGap(int losses, Duration longest) {
         String seen = longest.isZero() ? "" : ", longest gap " + DurationText.of(longest);
         return losses >= ENOUGH
                 ? losses + " losses rehearsed" + seen
-                : losses + " of " + ENOUGH + " losses rehearsed" + seen + ", so " + DurationText.of(counted()) + " is assumed";
+                : losses + " of " + ENOUGH + " losses rehearsed" + seen + ", so " + DurationText.of(counted())
+                        + " is assumed";
     }
 }

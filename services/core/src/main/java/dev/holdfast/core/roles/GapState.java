@@ -14,7 +14,13 @@ import java.util.List;
  * @param announcedUntil log time until which its loss is a rehearsal; null if none is announced
  * @param losses its own, oldest first: at most {@link #KEPT} rehearsed ones, and as many others
  */
-public record GapState(long ackedSeq, Duration ackedAt, Duration waited, boolean spoiled, Duration announcedUntil, List<VoterLoss> losses) {
+public record GapState(
+        long ackedSeq,
+        Duration ackedAt,
+        Duration waited,
+        boolean spoiled,
+        Duration announcedUntil,
+        List<VoterLoss> losses) {
 
     public static final GapState NONE = new GapState(-1, Duration.ZERO, Duration.ZERO, false, null, List.of());
 
@@ -34,7 +40,9 @@ public record GapState(long ackedSeq, Duration ackedAt, Duration waited, boolean
 
     /** Another voter got no acknowledgement for that long. */
     public GapState othersWaited(Duration time) {
-        return time.compareTo(waited) > 0 ? new GapState(ackedSeq, ackedAt, time, spoiled, announcedUntil, losses) : this;
+        return time.compareTo(waited) > 0
+                ? new GapState(ackedSeq, ackedAt, time, spoiled, announcedUntil, losses)
+                : this;
     }
 
     /** Another voter was lost as well. */
@@ -51,7 +59,9 @@ public record GapState(long ackedSeq, Duration ackedAt, Duration waited, boolean
         List<VoterLoss> kept = new ArrayList<>(losses);
         if (loss != null) {
             kept.add(loss);
-            List<VoterLoss> alike = kept.stream().filter(each -> each.rehearsed() == loss.rehearsed()).toList();
+            List<VoterLoss> alike = kept.stream()
+                    .filter(each -> each.rehearsed() == loss.rehearsed())
+                    .toList();
             if (alike.size() > KEPT) {
                 kept.remove(alike.getFirst());
             }

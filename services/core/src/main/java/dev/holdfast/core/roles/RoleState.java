@@ -14,7 +14,13 @@ import java.time.Duration;
  * @param gaps how long the log stood still when it lost this node
  */
 public record RoleState(
-        NodeRoles held, Duration controllerSince, boolean settled, Duration calmSince, RoleMove move, RoleRest rest, GapState gaps) {
+        NodeRoles held,
+        Duration controllerSince,
+        boolean settled,
+        Duration calmSince,
+        RoleMove move,
+        RoleRest rest,
+        GapState gaps) {
 
     /** How long a layout stands before anything follows from it, and the least time between two moves. */
     public static final Duration CALM = Duration.ofMinutes(10);
@@ -31,7 +37,9 @@ public record RoleState(
      */
     public RoleState heard(NodeRoles named, boolean disturbed, Duration now) {
         Duration since = named.controller() == held.controller() ? controllerSince : now;
-        boolean same = named.controller() == held.controller() && named.leadsLog() == held.leadsLog() && named.decides() == held.decides();
+        boolean same = named.controller() == held.controller()
+                && named.leadsLog() == held.leadsLog()
+                && named.decides() == held.decides();
         boolean stands = named.controller() && now.minus(since).compareTo(CALM) >= 0;
         return new RoleState(named, since, stands, same && !disturbed ? calmSince : now, move, rest, gaps);
     }

@@ -39,22 +39,36 @@ final class FenceFold {
             case FenceEvent.FencingWithdrawn withdrawn -> closed(fencing, quietAt(state, node, withdrawn.answered()));
             case FenceEvent.PowerReadOff read -> readOff(state, node, read);
             case FenceEvent.PowerOnWanted wanted -> {
-                PowerCut off = fencing.off() == null ? PowerCut.begun(CutPurpose.BY_HAND, List.of(), Duration.ZERO) : fencing.off();
+                PowerCut off = fencing.off() == null
+                        ? PowerCut.begun(CutPurpose.BY_HAND, List.of(), Duration.ZERO)
+                        : fencing.off();
                 yield fencing.withOff(off.withWanted(wanted.levels(), wanted.reason()));
             }
-            case FenceEvent.PowerOnNode order -> fencing.withOff(fencing.off().withOns(
-                    plus(fencing.off().ons(), new PowerOnOrder(order.order(), order.by(), order.byIncarnation(), now, true))));
+            case FenceEvent.PowerOnNode order ->
+                fencing.withOff(fencing.off()
+                        .withOns(plus(
+                                fencing.off().ons(),
+                                new PowerOnOrder(order.order(), order.by(), order.byIncarnation(), now, true))));
             case FenceEvent.PowerRestored restored -> fencing.withOff(restored.on() ? null : onFailed(fencing.off()));
             case FenceEvent.PowerLeftOff left -> fencing.withOff(fencing.off().withLeftOff(left.reason()));
-            case FenceEvent.FenceCheckOrdered check -> fencing;
-            case FenceEvent.FenceLevelJudged judged -> fencing.withLevel(judged.level(), level -> judged(level, judged));
-            case FenceEvent.FenceLevelStale stale -> fencing.withLevel(stale.level(), level -> level.withLastOn(level.lastOn(), false));
-            case FenceEvent.FenceTestBegun begun -> fencing
-                    .withTest(new FenceTest(
-                            begun.commandId(), begun.level(), begun.at(), node.incarnation(), FenceTestStage.MOVING, now, null))
-                    .withLevel(begun.level(), level -> level.withTests(level.testedAt(), begun.at()));
+            case FenceEvent.FenceCheckOrdered _ -> fencing;
+            case FenceEvent.FenceLevelJudged judged ->
+                fencing.withLevel(judged.level(), level -> judged(level, judged));
+            case FenceEvent.FenceLevelStale stale ->
+                fencing.withLevel(stale.level(), level -> level.withLastOn(level.lastOn(), false));
+            case FenceEvent.FenceTestBegun begun ->
+                fencing.withTest(new FenceTest(
+                                begun.commandId(),
+                                begun.level(),
+                                begun.at(),
+                                node.incarnation(),
+                                FenceTestStage.MOVING,
+                                now,
+                                null))
+                        .withLevel(begun.level(), level -> level.withTests(level.testedAt(), begun.at()));
             case FenceEvent.FenceTestAdvanced advanced ->
-                fencing.withTest(fencing.test().advanced(advanced.stage(), now, advanced.failed() ? advanced.news() : null));
+                fencing.withTest(
+                        fencing.test().advanced(advanced.stage(), now, advanced.failed() ? advanced.news() : null));
             case FenceEvent.FenceTestEnded ended -> (ended.passed() ? passed(fencing, now) : fencing).withTest(null);
         };
         return state.withNode(node.withFencing(next));
@@ -73,7 +87,8 @@ final class FenceFold {
             NodeFencing fencing = NodeFencing.of(node);
             Map<String, LevelState> levels = new TreeMap<>();
             for (FenceLevel level : settings == null ? List.<FenceLevel>of() : settings.levelsOf(name)) {
-                levels.put(level.name(), fencing.levels().getOrDefault(level.name(), LevelState.untested(level.digest())));
+                levels.put(
+                        level.name(), fencing.levels().getOrDefault(level.name(), LevelState.untested(level.digest())));
             }
             if (!levels.equals(fencing.levels())) {
                 next = next.withNode(node.withFencing(fencing.withLevels(levels)));
@@ -91,13 +106,16 @@ final class FenceFold {
         }
         Duration now = state.clock().now();
         NodeFencing next = switch (event) {
-            case NodeEvent.NodeJoined joined when joined.previous() == null || joined.previous().boot() != joined.incarnation().boot() ->
+            case NodeEvent.NodeJoined joined
+            when joined.previous() == null
+                    || joined.previous().boot() != joined.incarnation().boot() ->
                 fencing.withEachLevel(level -> level.withOffAt(null)).withBootedAt(now);
-            case NodeEvent.NodeFenced fenced when fencing.off() != null -> fencing.withOff(fencing.off().withFencedAt(now));
-            case NodeEvent.NodeReplaced replaced -> fencing
-                    .withEachLevel(level ->
-                            LevelState.untested(level.digest()).withProof(LevelProof.NONE, "its machine was replaced", false))
-                    .withOff(fencing.off() == null ? null : fencing.off().withLeftOff("its machine was replaced"));
+            case NodeEvent.NodeFenced fenced
+            when fencing.off() != null -> fencing.withOff(fencing.off().withFencedAt(now));
+            case NodeEvent.NodeReplaced _ ->
+                fencing.withEachLevel(level -> LevelState.untested(level.digest())
+                                .withProof(LevelProof.NONE, "its machine was replaced", false))
+                        .withOff(fencing.off() == null ? null : fencing.off().withLeftOff("its machine was replaced"));
             default -> fencing;
         };
         return next == fencing ? state : state.withNode(node.withFencing(next));
@@ -105,23 +123,34 @@ final class FenceFold {
 
     /** A node that a person switched off stays so, also if it is cut once more for its silence. */
     private static NodeFencing ordered(NodeFencing fencing, FenceEvent.FenceNode order, Duration now) {
-        CutOrder cut = new CutOrder(order.order(), order.purpose(), order.incarnation(), order.by(), order.byIncarnation(),
-                order.levels(), now, order.lastOffset());
+        CutOrder cut = new CutOrder(
+                order.order(),
+                order.purpose(),
+                order.incarnation(),
+                order.by(),
+                order.byIncarnation(),
+                order.levels(),
+                now,
+                order.lastOffset());
         PowerCut before = fencing.off();
         if (before == null) {
             return fencing.withCut(cut).withOff(PowerCut.begun(order.purpose(), order.levels(), now));
         }
-        boolean byHand = before.purpose() == CutPurpose.BY_HAND && before.wanted() == null && order.purpose() == CutPurpose.FAILURE;
+        boolean byHand = before.purpose() == CutPurpose.BY_HAND
+                && before.wanted() == null
+                && order.purpose() == CutPurpose.FAILURE;
         List<String> levels = Stream.concat(before.levels().stream(), order.levels().stream())
                 .distinct()
                 .filter(fencing.levels()::containsKey)
                 .toList();
-        return fencing.withCut(cut).withOff(PowerCut.begun(byHand ? CutPurpose.BY_HAND : order.purpose(), levels, before.quietAt())
-                .withOrders(before.triesFor(order.purpose(), order.incarnation(), order.lastOffset()), now));
+        return fencing.withCut(cut)
+                .withOff(PowerCut.begun(byHand ? CutPurpose.BY_HAND : order.purpose(), levels, before.quietAt())
+                        .withOrders(before.triesFor(order.purpose(), order.incarnation(), order.lastOffset()), now));
     }
 
     private static NodeFencing closed(NodeFencing fencing, Duration quietAt) {
-        return fencing.withCut(null).withOff(fencing.off().withOrders(plus(fencing.off().orders(), fencing.cut()), quietAt));
+        return fencing.withCut(null)
+                .withOff(fencing.off().withOrders(plus(fencing.off().orders(), fencing.cut()), quietAt));
     }
 
     /**
@@ -142,8 +171,13 @@ final class FenceFold {
         Duration now = state.clock().now();
         CutOrder cut = node.fencing().cut();
         NodeFencing fencing = closed(node.fencing(), cut.levels().size() == 1 ? now : quietAt(state, node, true));
-        String proof = String.format(Locale.ROOT, "power read off by %s over %s, order %d, %.1f s",
-                read.by(), read.level(), read.order(), read.took().toMillis() / 1000.0);
+        String proof = String.format(
+                Locale.ROOT,
+                "power read off by %s over %s, order %d, %.1f s",
+                read.by(),
+                read.level(),
+                read.order(),
+                read.took().toMillis() / 1000.0);
         return fencing.withOff(fencing.off().withProof(proof, read.level(), state.logOffset()))
                 .withLevel(read.level(), level -> cut.purpose() == CutPurpose.TEST ? level : level.withOffAt(now));
     }
@@ -164,8 +198,10 @@ final class FenceFold {
     private static NodeFencing passed(NodeFencing fencing, Duration now) {
         FenceTest test = fencing.test();
         LevelReading before = fencing.levels().get(test.level()).lastOn();
-        LevelReading on = new LevelReading(Power.ON, before == null ? null : before.machine(), Duration.ZERO, "", test.at(), now);
-        return fencing.withLevel(test.level(), level -> level.withTests(test.at(), test.at()).withLastOn(on, true));
+        LevelReading on =
+                new LevelReading(Power.ON, before == null ? null : before.machine(), Duration.ZERO, "", test.at(), now);
+        return fencing.withLevel(
+                test.level(), level -> level.withTests(test.at(), test.at()).withLastOn(on, true));
     }
 
     private static <T> List<T> plus(List<T> list, T last) {

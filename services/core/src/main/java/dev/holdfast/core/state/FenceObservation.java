@@ -19,7 +19,8 @@ public final class FenceObservation {
     /** The reading is the newest of its reader. Readings of nodes that were removed are dropped. */
     public static ClusterState filed(ClusterState state, FenceCheck check) {
         Duration now = state.clock().now();
-        LevelReading reading = new LevelReading(check.power(), check.machine(), check.took(), check.detail(), check.at(), now);
+        LevelReading reading =
+                new LevelReading(check.power(), check.machine(), check.took(), check.detail(), check.at(), now);
         ClusterState next = onLevel(state, check.node(), check.level(), level -> {
             Map<String, LevelReading> readings = new TreeMap<>(level.readings());
             readings.keySet().removeIf(reader -> !state.isNode(reader));
@@ -36,7 +37,13 @@ public final class FenceObservation {
     public static ClusterState readAsOff(ClusterState state, String name, String levelName) {
         NodeState node = state.node(name);
         return node.liveness() == Liveness.LIVE || node.liveness() == Liveness.SUSPECT
-                ? onLevel(state, name, levelName, level -> level.offAt() == null ? level.withOffAt(state.clock().now()) : level)
+                ? onLevel(
+                        state,
+                        name,
+                        levelName,
+                        level -> level.offAt() == null
+                                ? level.withOffAt(state.clock().now())
+                                : level)
                 : state;
     }
 
@@ -53,11 +60,17 @@ public final class FenceObservation {
     /** The node is switched on after a fence now. */
     public static ClusterState restoreCounted(ClusterState state, String name) {
         Duration now = state.clock().now();
-        return on(state, name, fencing ->
-                fencing.withRestoredAt(fencing.restoredAt().isEmpty() ? List.of(now) : List.of(fencing.restoredAt().getLast(), now)));
+        return on(
+                state,
+                name,
+                fencing -> fencing.withRestoredAt(
+                        fencing.restoredAt().isEmpty()
+                                ? List.of(now)
+                                : List.of(fencing.restoredAt().getLast(), now)));
     }
 
-    private static ClusterState onLevel(ClusterState state, String name, String levelName, UnaryOperator<LevelState> change) {
+    private static ClusterState onLevel(
+            ClusterState state, String name, String levelName, UnaryOperator<LevelState> change) {
         return on(state, name, fencing -> fencing.withLevel(levelName, change));
     }
 

@@ -58,7 +58,11 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
     }
 
     private GuestTable(
-            SortedTree<GuestState> guests, SortedTree<Share> shares, SortedTree<Boolean> unsettled, QuoteCounts quotes, int backedUp) {
+            SortedTree<GuestState> guests,
+            SortedTree<Share> shares,
+            SortedTree<Boolean> unsettled,
+            QuoteCounts quotes,
+            int backedUp) {
         this.guests = guests;
         this.shares = shares;
         this.unsettled = unsettled;
@@ -107,7 +111,8 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
             next = next.with(node, next.get(node).without(before));
         }
         for (String node : nodesOf(after)) {
-            next = next.with(node, Objects.requireNonNullElse(next.get(node), Share.NONE).with(after, node));
+            next = next.with(
+                    node, Objects.requireNonNullElse(next.get(node), Share.NONE).with(after, node));
         }
         return next;
     }
@@ -163,7 +168,8 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
                 && incarnation.isNewerThan(oldest)
                 && on(node).stream()
                         .flatMap(guest -> guest.runners().stream())
-                        .anyMatch(runner -> runner.node().equals(node) && incarnation.isNewerThan(runner.incarnation()));
+                        .anyMatch(
+                                runner -> runner.node().equals(node) && incarnation.isNewerThan(runner.incarnation()));
     }
 
     NodeLoad load(String node) {

@@ -20,7 +20,9 @@ final class RoleFold {
             case RoleEvent.MoveRoles move ->
                 state.withNode(node.withRoles(node.roles().withMove(new RoleMove(move.role(), move.to(), now))));
             case RoleEvent.RolesMoveEnded ended ->
-                resting(state.withNode(node.withRoles(node.roles().withMove(null))), node.roles().rest().after(ended.moved(), now));
+                resting(
+                        state.withNode(node.withRoles(node.roles().withMove(null))),
+                        node.roles().rest().after(ended.moved(), now));
         };
     }
 

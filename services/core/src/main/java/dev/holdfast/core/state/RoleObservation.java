@@ -25,7 +25,7 @@ public final class RoleObservation {
         }
         Duration now = state.clock().now();
         boolean joins = !beat.incarnation().equals(before.incarnation());
-        boolean disturbed = joins || !before.isLive() || before.closed() != null || before.running().size() != beat.running().size();
+        boolean disturbed = joins || isDisturbed(before, beat);
         RoleState known = before.roles() == null ? RoleState.first(now) : before.roles();
         RoleState heard = known.heard(beat.roles() == null ? NodeRoles.NONE : beat.roles(), disturbed, now)
                 .withGaps(known.gaps().heard(beat.ackedSeq(), beat.sentAt(), joins, now));
@@ -41,10 +41,18 @@ public final class RoleObservation {
         return next;
     }
 
+    private static boolean isDisturbed(NodeState before, Heartbeat beat) {
+        return !before.isLive()
+                || before.closed() != null
+                || before.running().size() != beat.running().size();
+    }
+
     /** The state with those gaps of a node that has named its roles. */
     public static ClusterState gaps(ClusterState state, String name, GapState gaps) {
         NodeState node = state.node(name);
-        return gaps == node.roles().gaps() ? state : state.withNode(node.withRoles(node.roles().withGaps(gaps)));
+        return gaps == node.roles().gaps()
+                ? state
+                : state.withNode(node.withRoles(node.roles().withGaps(gaps)));
     }
 
     /** Heartbeats that are written into a stall all quote the same acknowledgement; the first with a newer one ends the wait. */
@@ -56,7 +64,9 @@ public final class RoleObservation {
     /** A witness that lost its lease in the gap shows that the gap was at least as long. One that was stopped or off shows nothing. */
     private static GapState afterJoin(GapState subject, NodeState before, Heartbeat beat) {
         Duration away = beat.sentAt().minus(before.roles().gaps().ackedAt());
-        boolean lostLease = beat.bootId().equals(before.bootId()) && before.mayRunWhatItNames() && away.compareTo(beat.lease()) >= 0;
+        boolean lostLease = beat.bootId().equals(before.bootId())
+                && before.mayRunWhatItNames()
+                && away.compareTo(beat.lease()) >= 0;
         boolean isFailover = subject.announcedUntil() != null || away.compareTo(LONGEST_FAILOVER) <= 0;
         return lostLease && isFailover ? subject.othersWaited(beat.lease()) : subject.spoilt();
     }

@@ -16,7 +16,8 @@ final class Settled {
             case GuestPhase.Starting _, GuestPhase.Stopping _ -> true;
             case GuestPhase.Idle _, GuestPhase.Errored _ -> !guest.isWanted() && !guest.removing();
             case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _ -> false;
-            case GuestPhase.Running running -> staysPut(guest, running.runner()) && leavesNothing(guest, running.runner());
+            case GuestPhase.Running running ->
+                staysPut(guest, running.runner()) && leavesNothing(guest, running.runner());
         };
     }
 

@@ -54,7 +54,11 @@ final class SortedTree<V> extends AbstractMap<String, V> implements SortedMap<St
         if (entries.isEmpty()) {
             return empty();
         }
-        return new SortedTree<V>(entries.keySet().toArray(new String[0]), entries.values().toArray(), true, entries.size())
+        return new SortedTree<V>(
+                        entries.keySet().toArray(new String[0]),
+                        entries.values().toArray(),
+                        true,
+                        entries.size())
                 .narrowed();
     }
 

@@ -12,22 +12,22 @@ public final class WatchdogFold {
     static ClusterState apply(ClusterState state, WatchdogEvent event) {
         NodeState node = state.node(event.node());
         WatchdogState before = node.watchdog() == null ? WatchdogState.NONE : node.watchdog();
-        WatchdogState after =
-                switch (event) {
-                    case WatchdogEvent.WatchdogTestBegun begun -> before.with(begun.trial());
-                    case WatchdogEvent.WatchdogJudged judged ->
-                        new WatchdogState(
-                                judged.verdict() == null ? before.verdict() : judged.verdict(),
-                                null,
-                                judged.commandId(),
-                                judged.abandoned());
-                };
+        WatchdogState after = switch (event) {
+            case WatchdogEvent.WatchdogTestBegun begun -> before.with(begun.trial());
+            case WatchdogEvent.WatchdogJudged judged ->
+                new WatchdogState(
+                        judged.verdict() == null ? before.verdict() : judged.verdict(),
+                        null,
+                        judged.commandId(),
+                        judged.abandoned());
+        };
         return state.withNode(node.withWatchdog(after));
     }
 
     /** Soft state: a node under test sent that heartbeat while it did not feed its device. */
     public static ClusterState unfed(ClusterState state, Heartbeat beat) {
         NodeState node = state.node(beat.node());
-        return state.withNode(node.withWatchdog(node.watchdog().with(node.watchdog().trial().heard(beat.sentAt(), beat.wd()))));
+        return state.withNode(
+                node.withWatchdog(node.watchdog().with(node.watchdog().trial().heard(beat.sentAt(), beat.wd()))));
     }
 }

@@ -26,7 +26,8 @@ final class Devices {
 
     static final Duration POWER_ON_AFTER = Duration.ofSeconds(30);
     static final Duration TIMEOUT = Duration.ofSeconds(2);
-    static final FenceLevel PDU = new FenceLevel("pdu", "fence_apc_snmp", Map.of("ip", "10.77.9.20"), Map.of(), List.of("4"), TIMEOUT);
+    static final FenceLevel PDU =
+            new FenceLevel("pdu", "fence_apc_snmp", Map.of("ip", "10.77.9.20"), Map.of(), List.of("4"), TIMEOUT);
 
     private final Cluster cluster;
 
@@ -34,7 +35,9 @@ final class Devices {
     Devices(Cluster cluster, Duration patience, Duration powerOnAfter) {
         this.cluster = cluster;
         Map<String, List<FenceLevel>> nodes = new HashMap<>();
-        cluster.machines.keySet().forEach(node -> nodes.put(node, node.equals("a") ? List.of(bmc(node), PDU) : List.of(bmc(node))));
+        cluster.machines
+                .keySet()
+                .forEach(node -> nodes.put(node, node.equals("a") ? List.of(bmc(node), PDU) : List.of(bmc(node))));
         set(new FencingSettings(patience, powerOnAfter, null, nodes));
     }
 
@@ -43,7 +46,8 @@ final class Devices {
     }
 
     static FenceLevel bmc(String node) {
-        return new FenceLevel("bmc", "fence_ipmilan", Map.of("ip", "bmc-" + node), Map.of("password", "bmc"), List.of(), TIMEOUT);
+        return new FenceLevel(
+                "bmc", "fence_ipmilan", Map.of("ip", "bmc-" + node), Map.of("password", "bmc"), List.of(), TIMEOUT);
     }
 
     static String guid(String node) {
@@ -70,19 +74,33 @@ final class Devices {
 
     /** The node names its BMC, and all others read the same one as on. */
     Devices withOwnBmc(String node) {
-        cluster.machines.keySet().forEach(by -> read(node, "bmc", by, by.equals(node) ? Power.UNKNOWN : Power.ON, guid(node)));
+        cluster.machines
+                .keySet()
+                .forEach(by -> read(node, "bmc", by, by.equals(node) ? Power.UNKNOWN : Power.ON, guid(node)));
         return this;
     }
 
     void read(String node, String level, String by, Power power, String machine) {
-        String digest = cluster.state().settings().fencing().level(node, level).orElseThrow().digest();
+        String digest = cluster.state()
+                .settings()
+                .fencing()
+                .level(node, level)
+                .orElseThrow()
+                .digest();
         cluster.report(new FenceCheck(node, level, by, digest, power, machine, Duration.ZERO, "", Instant.EPOCH, null));
     }
 
     /** The node that was asked says that the first level of the order reads off. */
     void prove(FenceNode order) {
         cluster.report(new FenceReport(
-                order.node(), order.incarnation(), true, order.by(), "", order.order(), order.levels().getFirst(), Duration.ofMillis(900)));
+                order.node(),
+                order.incarnation(),
+                true,
+                order.by(),
+                "",
+                order.order(),
+                order.levels().getFirst(),
+                Duration.ofMillis(900)));
     }
 
     void prove() {
@@ -90,7 +108,8 @@ final class Devices {
     }
 
     void fail(FenceNode order) {
-        cluster.report(new FenceReport(order.node(), order.incarnation(), false, order.by(), "no answer", order.order(), "", TIMEOUT));
+        cluster.report(new FenceReport(
+                order.node(), order.incarnation(), false, order.by(), "no answer", order.order(), "", TIMEOUT));
     }
 
     void fail() {
@@ -109,7 +128,9 @@ final class Devices {
         for (int beats = 0; beats < 360 && cluster.events(kind).size() == before; beats++) {
             cluster.beatsFor(Cluster.TIMING.beat());
         }
-        assertThat(cluster.events(kind)).as("%s among %s", kind.getSimpleName(), cluster.events()).hasSizeGreaterThan(before);
+        assertThat(cluster.events(kind))
+                .as("%s among %s", kind.getSimpleName(), cluster.events())
+                .hasSizeGreaterThan(before);
         return cluster.last(kind);
     }
 

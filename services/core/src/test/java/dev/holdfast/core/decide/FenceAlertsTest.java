@@ -51,13 +51,19 @@ class FenceAlertsTest {
 
     @Test
     void aNodeThatStaysOffIsAFinding() {
-        Devices devices = new Devices(cluster, null, Duration.ZERO).withOwnBmc("a").withOwnBmc("b").withOwnBmc("c");
+        Devices devices = new Devices(cluster, null, Duration.ZERO)
+                .withOwnBmc("a")
+                .withOwnBmc("b")
+                .withOwnBmc("c");
         cluster.crashUntilSuspect("a");
         devices.await(FenceEvent.FenceNode.class);
 
         devices.prove();
 
-        assertThat(findings()).singleElement().asString().startsWith("Node a is not switched on again: powerOnAfter is never");
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .startsWith("Node a is not switched on again: powerOnAfter is never");
     }
 
     private List<String> findings() {

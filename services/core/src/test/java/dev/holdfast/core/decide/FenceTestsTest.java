@@ -26,7 +26,10 @@ class FenceTestsTest {
     private final Devices devices = new Devices(cluster);
 
     private void begin() {
-        cluster.read("operator.commands", "a", new OperatorCommand("test-1", "ann", "", AT, new OperatorCommand.TestFencing("a", "pdu")));
+        cluster.read(
+                "operator.commands",
+                "a",
+                new OperatorCommand("test-1", "ann", "", AT, new OperatorCommand.TestFencing("a", "pdu")));
     }
 
     private FenceNode untilOrdered() {
@@ -70,12 +73,18 @@ class FenceTestsTest {
         cluster.reboot("a");
 
         assertThat(result()).isEqualTo("pdu of a is tested and used from now on");
-        assertThat(cluster.events(FenceTestAdvanced.class)).extracting(FenceTestAdvanced::stage).containsExactly(
-                FenceTestStage.CUTTING, FenceTestStage.WATCHING, FenceTestStage.SWITCHING_ON, FenceTestStage.REJOINING);
+        assertThat(cluster.events(FenceTestAdvanced.class))
+                .extracting(FenceTestAdvanced::stage)
+                .containsExactly(
+                        FenceTestStage.CUTTING,
+                        FenceTestStage.WATCHING,
+                        FenceTestStage.SWITCHING_ON,
+                        FenceTestStage.REJOINING);
         assertThat(pdu().isUsable()).isTrue();
         assertThat(pdu().testedAt()).isEqualTo(AT);
         assertThat(cluster.node("a").takesGuests()).isTrue();
-        assertThat(cluster.events(NodeEvent.NodeFenced.class)).noneMatch(fenced -> fenced.proof().startsWith("power"));
+        assertThat(cluster.events(NodeEvent.NodeFenced.class))
+                .noneMatch(fenced -> fenced.proof().startsWith("power"));
     }
 
     @Test
@@ -113,8 +122,10 @@ class FenceTestsTest {
 
         switchOn();
 
-        assertThat(result()).isEqualTo("a still beats 5 s after its outlets went off: has it another power supply, or is this another "
-                + "machine's outlet? Switched on again. The level is not used");
+        assertThat(result())
+                .isEqualTo(
+                        "a still beats 5 s after its outlets went off: has it another power supply, or is this another "
+                                + "machine's outlet? Switched on again. The level is not used");
         assertThat(pdu().needsTest()).isTrue();
         assertThat(pdu().triedAt()).isEqualTo(AT);
         assertThat(pdu().testedAt()).isNull();
@@ -163,7 +174,8 @@ class FenceTestsTest {
         devices.fail();
         switchOn();
 
-        assertThat(result()).isEqualTo("the power of a was not read as off: b has no proof: no answer. Switched on again");
+        assertThat(result())
+                .isEqualTo("the power of a was not read as off: b has no proof: no answer. Switched on again");
         assertThat(devices.level("a", "bmc").isUsable()).isTrue();
     }
 
@@ -171,7 +183,8 @@ class FenceTestsTest {
     void guestsThatDoNotMoveEndTheTest() {
         begin();
 
-        assertThat(overdue().result()).isEqualTo("a was not ready to lose its power within 20 min: db did not move. Nothing was switched");
+        assertThat(overdue().result())
+                .isEqualTo("a was not ready to lose its power within 20 min: db did not move. Nothing was switched");
     }
 
     @Test
@@ -188,9 +201,11 @@ class FenceTestsTest {
         cluster.crash("a");
         devices.prove();
 
-        assertThat(devices.await(FenceTestEnded.class).result()).isEqualTo(
-                "a fell silent. The power may still be off: check outlet 4 of 10.77.9.20, then run 'holdfast fence on a'");
-        assertThat(devices.ask(new OperatorCommand.RestorePower("a")).accepted()).isTrue();
+        assertThat(devices.await(FenceTestEnded.class).result())
+                .isEqualTo(
+                        "a fell silent. The power may still be off: check outlet 4 of 10.77.9.20, then run 'holdfast fence on a'");
+        assertThat(devices.ask(new OperatorCommand.RestorePower("a")).accepted())
+                .isTrue();
         assertThat(cluster.node("a").fencing().off().openOn()).isNotNull();
     }
 
@@ -202,7 +217,8 @@ class FenceTestsTest {
         cluster.crashUntilSuspect("c");
 
         assertThat(result()).isEqualTo(obstacle + ". Nothing was switched");
-        assertThat(devices.ask(new OperatorCommand.TestFencing("a", "pdu")).answer()).isEqualTo(obstacle);
+        assertThat(devices.ask(new OperatorCommand.TestFencing("a", "pdu")).answer())
+                .isEqualTo(obstacle);
     }
 
     @Test
@@ -218,9 +234,11 @@ class FenceTestsTest {
     void noLevelIsTestedWhileAWatchdogIs() {
         cluster.machine("b").guardKind = "i6300ESB timer";
         cluster.beatsFor(Cluster.TIMING.beat());
-        assertThat(devices.ask(new OperatorCommand.TestWatchdog("b")).accepted()).isTrue();
+        assertThat(devices.ask(new OperatorCommand.TestWatchdog("b")).accepted())
+                .isTrue();
 
-        assertThat(devices.ask(new OperatorCommand.TestFencing("b", null)).answer()).startsWith("the watchdog of b is being tested");
+        assertThat(devices.ask(new OperatorCommand.TestFencing("b", null)).answer())
+                .startsWith("the watchdog of b is being tested");
     }
 
     @Test
@@ -228,10 +246,12 @@ class FenceTestsTest {
         cluster.declare(Guests.allowedOn("a"));
         devices.set("c");
 
-        assertThat(devices.ask(new OperatorCommand.TestFencing("a", "pdu")).answer()).startsWith("no other node can take db: ");
+        assertThat(devices.ask(new OperatorCommand.TestFencing("a", "pdu")).answer())
+                .startsWith("no other node can take db: ");
         assertThat(devices.ask(new OperatorCommand.TestFencing("a", "ups")).answer())
                 .isEqualTo("a has no level 'ups'; its levels are bmc, pdu");
-        assertThat(devices.ask(new OperatorCommand.TestFencing("c", null)).answer()).startsWith("c has no fence level");
+        assertThat(devices.ask(new OperatorCommand.TestFencing("c", null)).answer())
+                .startsWith("c has no fence level");
     }
 
     @Test

@@ -54,7 +54,8 @@ class FencingRuleTest {
 
         assertThat(cluster.events(FenceNode.class)).isNotEmpty();
         assertThat(without.events(FenceNode.class)).isEmpty();
-        assertThat(causeOf(cluster, NodeEvent.NodeFenced.class)).isEqualTo(causeOf(without, NodeEvent.NodeFenced.class));
+        assertThat(causeOf(cluster, NodeEvent.NodeFenced.class))
+                .isEqualTo(causeOf(without, NodeEvent.NodeFenced.class));
         assertThat(cluster.node("a").fencing().cut()).isNull();
     }
 
@@ -62,7 +63,8 @@ class FencingRuleTest {
     void f2AtProfileFastTheOrderComesWithTheSuspicion() {
         ordered(tested());
 
-        assertThat(causeOf(cluster, FenceNode.class).input()).isEqualTo(causeOf(cluster, NodeEvent.NodeSuspected.class).input());
+        assertThat(causeOf(cluster, FenceNode.class).input())
+                .isEqualTo(causeOf(cluster, NodeEvent.NodeSuspected.class).input());
     }
 
     @Test
@@ -158,7 +160,8 @@ class FencingRuleTest {
         cluster.mark();
 
         cluster.report(new FenceReport("a", order.incarnation(), true, "b", "off"));
-        cluster.report(new FenceReport("a", order.incarnation(), true, "b", "", order.order() - 1, "bmc", Duration.ZERO));
+        cluster.report(
+                new FenceReport("a", order.incarnation(), true, "b", "", order.order() - 1, "bmc", Duration.ZERO));
         cluster.report(new FenceReport("a", order.incarnation(), true, "c", "", order.order(), "bmc", Duration.ZERO));
         cluster.report(new FenceReport("a", new Incarnation(2, 1), true, "b", "", order.order(), "bmc", Duration.ZERO));
 
@@ -173,7 +176,8 @@ class FencingRuleTest {
 
         cluster.report(new FenceReport("a", order.incarnation(), true, "b", "", order.order(), "pdu", Duration.ZERO));
 
-        assertThat(cluster.last(FencingWithdrawn.class).reason()).isEqualTo("b used level 'pdu', which the order does not name");
+        assertThat(cluster.last(FencingWithdrawn.class).reason())
+                .isEqualTo("b used level 'pdu', which the order does not name");
         assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
     }
 
@@ -198,7 +202,9 @@ class FencingRuleTest {
 
         devices.prove(order);
 
-        assertThat(cluster.events()).singleElement().extracting("reason")
+        assertThat(cluster.events())
+                .singleElement()
+                .extracting("reason")
                 .isEqualTo("order " + order.order() + " is closed: a is already fenced");
     }
 
@@ -284,7 +290,8 @@ class FencingRuleTest {
 
         devices.set(null);
 
-        assertThat(cluster.last(ClusterEvent.SettingsRefused.class).reason()).startsWith("a is being cut by b: its levels cannot change");
+        assertThat(cluster.last(ClusterEvent.SettingsRefused.class).reason())
+                .startsWith("a is being cut by b: its levels cannot change");
     }
 
     @Test
@@ -296,6 +303,10 @@ class FencingRuleTest {
     }
 
     private static Cause causeOf(Cluster cluster, Class<? extends Event> kind) {
-        return cluster.decisions().stream().filter(decision -> kind.isInstance(decision.event())).findFirst().orElseThrow().cause();
+        return cluster.decisions().stream()
+                .filter(decision -> kind.isInstance(decision.event()))
+                .findFirst()
+                .orElseThrow()
+                .cause();
     }
 }

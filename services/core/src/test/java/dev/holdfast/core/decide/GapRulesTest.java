@@ -46,7 +46,9 @@ class GapRulesTest {
         setQuick(ofMillis(4_500), new MeasuredGap(5, ofSeconds(3)));
         setQuick(ofSeconds(6), new MeasuredGap(1, ofSeconds(2)));
 
-        assertThat(cluster.events(SettingsRefused.class)).hasSize(2).allMatch(refused -> refused.reason().contains("3000 ms in 1"));
+        assertThat(cluster.events(SettingsRefused.class))
+                .hasSize(2)
+                .allMatch(refused -> refused.reason().contains("3000 ms in 1"));
     }
 
     @Test
@@ -70,7 +72,9 @@ class GapRulesTest {
         RoleHolders.are(cluster, "a", "c");
         announce("a");
 
-        assertThat(cluster.events(MoveRoles.class)).singleElement().matches(move -> move.node().equals("c") && move.to().equals("a"));
+        assertThat(cluster.events(MoveRoles.class))
+                .singleElement()
+                .matches(move -> move.node().equals("c") && move.to().equals("a"));
     }
 
     @Test
@@ -87,8 +91,10 @@ class GapRulesTest {
         }
 
         assertThat(lease()).isEqualTo(ofMillis(7_500));
-        assertThat(cluster.decisions()).filteredOn(decision -> decision.event() instanceof SettingsApplied)
-                .singleElement().matches(decision -> decision.cause().rule() == Rule.LOG_GAP);
+        assertThat(cluster.decisions())
+                .filteredOn(decision -> decision.event() instanceof SettingsApplied)
+                .singleElement()
+                .matches(decision -> decision.cause().rule() == Rule.LOG_GAP);
         assertThat(measured()).as("a person may lower it now").isEqualTo(new MeasuredGap(10, ofSeconds(2)));
     }
 
@@ -111,7 +117,8 @@ class GapRulesTest {
         lose("a", ofSeconds(6));
 
         assertThat(cluster.state().settings().timing()).isEqualTo(Timing.FAST);
-        assertThat(TimingRule.refusalOf(Timing.FAST.withLease(ofSeconds(5)), new MeasuredGap(5, ofSeconds(2)))).contains("at least 6 s");
+        assertThat(TimingRule.refusalOf(Timing.FAST.withLease(ofSeconds(5)), new MeasuredGap(5, ofSeconds(2))))
+                .contains("at least 6 s");
     }
 
     @Test
@@ -152,8 +159,15 @@ class GapRulesTest {
     }
 
     private void announce(String node) {
-        cluster.read("operator.commands", node, new OperatorCommand(
-                "drill-" + cluster.logEnd(), "test", GapRules.REHEARSAL, Instant.EPOCH, new OperatorCommand.DrillNode(node, null)));
+        cluster.read(
+                "operator.commands",
+                node,
+                new OperatorCommand(
+                        "drill-" + cluster.logEnd(),
+                        "test",
+                        GapRules.REHEARSAL,
+                        Instant.EPOCH,
+                        new OperatorCommand.DrillNode(node, null)));
         cluster.beatsFor(ofSeconds(1));
     }
 
@@ -170,19 +184,25 @@ class GapRulesTest {
     private void fencedAndBack(String node) {
         cluster.crashUntilFenced(node);
         cluster.beatsFor(ofSeconds(1));
-        assertThat(cluster.node(node).isActing(cluster.machine(node).incarnation)).isFalse();
+        assertThat(cluster.node(node).isActing(cluster.machine(node).incarnation))
+                .isFalse();
         cluster.reboot(node);
         takeOn();
     }
 
     private void setQuick(Duration lease, MeasuredGap gap) {
         ClusterSettings present = cluster.state().settings();
-        cluster.read("cluster.settings", "cluster",
-                present.next(present.version(), Timing.QUICK.withLease(lease), "test", "").withGap(gap));
+        cluster.read(
+                "cluster.settings",
+                "cluster",
+                present.next(present.version(), Timing.QUICK.withLease(lease), "test", "")
+                        .withGap(gap));
     }
 
     private void takeOn() {
-        cluster.machines.values().forEach(machine -> machine.takesOn(cluster.state().settings()));
+        cluster.machines
+                .values()
+                .forEach(machine -> machine.takesOn(cluster.state().settings()));
         cluster.beatsFor(ofSeconds(1));
     }
 

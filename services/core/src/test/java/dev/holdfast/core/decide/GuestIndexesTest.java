@@ -34,9 +34,12 @@ class GuestIndexesTest {
 
     private static void compare(ClusterState state, String node) {
         Collection<GuestState> all = state.guests().values();
-        assertThat(state.guestsOn(node)).isEqualTo(all.stream().filter(guest -> guest.mayRunOn(node)).toList());
+        assertThat(state.guestsOn(node))
+                .isEqualTo(all.stream().filter(guest -> guest.mayRunOn(node)).toList());
         assertThat(state.load(node).guests())
-                .isEqualTo(all.stream().filter(guest -> Candidates.takesRoomOn(guest, node)).count());
+                .isEqualTo(all.stream()
+                        .filter(guest -> Candidates.takesRoomOn(guest, node))
+                        .count());
         Incarnation now = state.node(node).incarnation();
         for (Incarnation asked : List.of(now, new Incarnation(now.boot(), now.k() + 1))) {
             assertThat(state.hasRunnerBefore(node, asked))

@@ -43,7 +43,12 @@ class LevelJudgingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"A123456789ABCDEF0011223344556677", "7766554433221100efcdab89674523a1", "674523a1ab89efcd0011223344556677"})
+    @ValueSource(
+            strings = {
+                "A123456789ABCDEF0011223344556677",
+                "7766554433221100efcdab89674523a1",
+                "674523a1ab89efcd0011223344556677"
+            })
     void theBmcThatTheMachineNamesIsTestedInAnyByteOrder(String read) {
         devices.read("a", "bmc", "a", Power.UNKNOWN, Devices.guid("a"));
         devices.read("a", "bmc", "b", Power.ON, read);
@@ -88,7 +93,8 @@ class LevelJudgingTest {
 
         devices.read("b", "bmc", "b", Power.UNKNOWN, Devices.guid("a"));
 
-        assertThat(bmc().whyNotUsed()).isEqualTo("the BMCs of a and b have the same GUID: only a test tells them apart");
+        assertThat(bmc().whyNotUsed())
+                .isEqualTo("the BMCs of a and b have the same GUID: only a test tells them apart");
     }
 
     @Test
@@ -181,7 +187,8 @@ class LevelJudgingTest {
 
         devices.set("a", Devices.bmc("d"));
         for (String by : List.of("a", "b")) {
-            cluster.report(new FenceCheck("a", "bmc", by, old, Power.ON, Devices.guid("a"), Duration.ZERO, "", Instant.EPOCH, null));
+            cluster.report(new FenceCheck(
+                    "a", "bmc", by, old, Power.ON, Devices.guid("a"), Duration.ZERO, "", Instant.EPOCH, null));
         }
 
         assertThat(bmc().whyNotUsed()).isEqualTo("its settings have changed");
@@ -193,7 +200,9 @@ class LevelJudgingTest {
         devices.withOwnBmc("a");
         FenceLevel same = Devices.bmc("a");
 
-        devices.set("a", new FenceLevel("bmc", same.agent(), same.options(), same.secrets(), List.of(), Duration.ofSeconds(9)));
+        devices.set(
+                "a",
+                new FenceLevel("bmc", same.agent(), same.options(), same.secrets(), List.of(), Duration.ofSeconds(9)));
 
         assertThat(cluster.events(ClusterEvent.SettingsRefused.class)).isEmpty();
         assertThat(bmc().isUsable()).isTrue();

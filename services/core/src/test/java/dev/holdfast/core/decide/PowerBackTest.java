@@ -28,7 +28,8 @@ class PowerBackTest {
     }
 
     private void powerOnAfter(Duration time) {
-        devices.set(new FencingSettings(null, time, null, cluster.state().settings().fencing().nodes()));
+        devices.set(new FencingSettings(
+                null, time, null, cluster.state().settings().fencing().nodes()));
     }
 
     @Test
@@ -55,7 +56,8 @@ class PowerBackTest {
 
         devices.await(PowerOnNode.class);
 
-        assertThat(cluster.world().minus(withdrawn)).isGreaterThan(Cluster.TIMING.lease().plus(Devices.TIMEOUT.multipliedBy(2)));
+        assertThat(cluster.world().minus(withdrawn))
+                .isGreaterThan(Cluster.TIMING.lease().plus(Devices.TIMEOUT.multipliedBy(2)));
     }
 
     @Test
@@ -154,7 +156,9 @@ class PowerBackTest {
         devices.switchOn(false);
 
         assertThat(devices.await(PowerLeftOff.class).reason()).startsWith("5 tries to switch it on have failed");
-        assertThat(cluster.events(PowerOnNode.class)).extracting(PowerOnNode::by).containsExactly("b", "c", "b", "c", "b");
+        assertThat(cluster.events(PowerOnNode.class))
+                .extracting(PowerOnNode::by)
+                .containsExactly("b", "c", "b", "c", "b");
     }
 
     @Test
@@ -171,7 +175,9 @@ class PowerBackTest {
 
     @Test
     void aNodeWithGuestsIsCutByHandOnlyOnRequestAndStaysOffUntilAPersonAsks() {
-        assertThat(devices.ask(new OperatorCommand.CutPower("a", false)).answer()).startsWith("a may run db: ").endsWith("--with-guests");
+        assertThat(devices.ask(new OperatorCommand.CutPower("a", false)).answer())
+                .startsWith("a may run db: ")
+                .endsWith("--with-guests");
 
         devices.ask(new OperatorCommand.CutPower("a", true));
         cluster.beat("a");
@@ -219,14 +225,16 @@ class PowerBackTest {
     void theLastVoterOfAMajorityIsNotCutByHand() {
         cluster.crashUntilFenced("c");
 
-        assertThat(devices.ask(new OperatorCommand.CutPower("a", true)).answer()).startsWith("without a less than a majority");
+        assertThat(devices.ask(new OperatorCommand.CutPower("a", true)).answer())
+                .startsWith("without a less than a majority");
     }
 
     @Test
     void anUntestedLevelIsSwitchedNeitherOffNorOnByHand() {
         String refusal = "no level of b is used (bmc: it was never tested): see 'holdfast fence check b'";
 
-        assertThat(devices.ask(new OperatorCommand.CutPower("b", false)).answer()).isEqualTo(refusal);
+        assertThat(devices.ask(new OperatorCommand.CutPower("b", false)).answer())
+                .isEqualTo(refusal);
         assertThat(devices.ask(new OperatorCommand.RestorePower("b")).answer()).isEqualTo(refusal);
     }
 

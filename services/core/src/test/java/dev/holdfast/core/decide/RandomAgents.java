@@ -58,7 +58,8 @@ final class RandomAgents {
                 answers.add(dice > 2 ? () -> devices.prove(cut) : () -> devices.fail(cut));
             }
         } else if (dice > 0) {
-            answers.add(() -> cluster.report(new PowerOnReport(order.node(), order.order(), order.by(), dice > 1, "chance")));
+            answers.add(() ->
+                    cluster.report(new PowerOnReport(order.node(), order.order(), order.by(), dice > 1, "chance")));
         }
     }
 

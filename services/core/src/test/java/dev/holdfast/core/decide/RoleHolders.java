@@ -10,8 +10,8 @@ final class RoleHolders {
 
     /** From now on that node is the controller and leads the log, and that one decides. All are in sync. */
     static void are(Cluster cluster, String leader, String decider) {
-        cluster.machines.forEach(
-                (name, machine) -> machine.roles = new NodeRoles(name.equals(leader), name.equals(leader), name.equals(decider), true));
+        cluster.machines.forEach((name, machine) ->
+                machine.roles = new NodeRoles(name.equals(leader), name.equals(leader), name.equals(decider), true));
         cluster.beatsFor(Duration.ofSeconds(1));
     }
 }

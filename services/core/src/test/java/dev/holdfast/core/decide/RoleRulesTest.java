@@ -179,6 +179,8 @@ class RoleRulesTest {
     }
 
     private static List<String> moves(Cluster cluster) {
-        return cluster.events(MoveRoles.class).stream().map(move -> move.role() + " " + move.node() + ">" + move.to()).toList();
+        return cluster.events(MoveRoles.class).stream()
+                .map(move -> move.role() + " " + move.node() + ">" + move.to())
+                .toList();
     }
 }

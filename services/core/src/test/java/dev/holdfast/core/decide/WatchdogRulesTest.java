@@ -53,7 +53,9 @@ class WatchdogRulesTest {
 
         ClusterState after = Observation.logInterrupted(cluster.state(), cluster.logEnd());
 
-        assertThat(after.node("a").silence()).isGreaterThanOrEqualTo(withDevice).isGreaterThan(after.node("c").silence());
+        assertThat(after.node("a").silence())
+                .isGreaterThanOrEqualTo(withDevice)
+                .isGreaterThan(after.node("c").silence());
     }
 
     @Test

@@ -18,7 +18,8 @@ class CutRuleTest {
 
     @Test
     void onlyTheIncarnationThatIsNamedCuts() {
-        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, true, 0, VICTIM, 100))).isEqualTo(Verdict.CARRY_OUT);
+        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, true, 0, VICTIM, 100)))
+                .isEqualTo(Verdict.CARRY_OUT);
         assertThat(List.of(
                         new Facts("c", OWN, true, 0, VICTIM, 100),
                         new Facts("b", new Incarnation(5, 3), true, 0, VICTIM, 100),
@@ -28,9 +29,12 @@ class CutRuleTest {
 
     @Test
     void anOrderIsCarriedOutOnceAndOnlyWithALease() {
-        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, true, 46, null, -1))).isEqualTo(Verdict.CARRY_OUT);
-        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, true, 47, null, -1))).isEqualTo(Verdict.CLOSED);
-        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, false, 0, null, -1))).isEqualTo(Verdict.NO_LEASE);
+        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, true, 46, null, -1)))
+                .isEqualTo(Verdict.CARRY_OUT);
+        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, true, 47, null, -1)))
+                .isEqualTo(Verdict.CLOSED);
+        assertThat(CutRule.judge(ORDER, new Facts("b", OWN, false, 0, null, -1)))
+                .isEqualTo(Verdict.NO_LEASE);
     }
 
     @Test
@@ -46,7 +50,8 @@ class CutRuleTest {
     @Test
     void aNewerIncarnationStopsEveryCutWhateverItsOffset() {
         Facts anew = new Facts("b", OWN, true, 0, new Incarnation(4, 1), 7);
-        assertThat(CutPurpose.values()).allMatch(purpose -> CutRule.judge(order(purpose), anew) == Verdict.VICTIM_BEATS);
+        assertThat(CutPurpose.values())
+                .allMatch(purpose -> CutRule.judge(order(purpose), anew) == Verdict.VICTIM_BEATS);
     }
 
     private static FenceNode order(CutPurpose purpose) {

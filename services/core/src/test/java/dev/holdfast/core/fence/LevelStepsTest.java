@@ -27,7 +27,8 @@ class LevelStepsTest {
 
     @Test
     void allOutletsGoOffBeforeAnyIsRead() {
-        assertThat(runs(LevelSteps.cut(PDU, Set.of("4", "12")))).containsExactly("OFF 4", "OFF 12", "STATUS 4", "STATUS 12");
+        assertThat(runs(LevelSteps.cut(PDU, Set.of("4", "12"))))
+                .containsExactly("OFF 4", "OFF 12", "STATUS 4", "STATUS 12");
     }
 
     @Test
@@ -62,7 +63,9 @@ class LevelStepsTest {
     }
 
     private static List<String> runs(LevelSteps steps) {
-        return steps.todo().stream().map(run -> run.action() + " " + run.outlet()).toList();
+        return steps.todo().stream()
+                .map(run -> run.action() + " " + run.outlet())
+                .toList();
     }
 
     private static FenceLevel level(String agent, String... outlets) {

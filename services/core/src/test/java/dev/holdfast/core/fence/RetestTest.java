@@ -16,8 +16,10 @@ class RetestTest {
         assertThat(FIRST_SUNDAY.next(parse("2026-11-30T10:00"))).isEqualTo("2027-01-03T03:00");
         assertThat(FIRST_SUNDAY.next(parse("2027-01-03T02:59"))).isEqualTo("2027-01-03T03:00");
         assertThat(FIRST_SUNDAY.next(parse("2027-01-03T03:00"))).isEqualTo("2027-04-04T03:00");
-        assertThat(Retest.parse(" Last  Friday 9:30").next(parse("2027-03-31T00:00"))).isEqualTo("2027-04-30T09:30");
-        assertThat(Retest.parse("third monday 23:59").next(parse("2027-07-01T00:00"))).isEqualTo("2027-07-19T23:59");
+        assertThat(Retest.parse(" Last  Friday 9:30").next(parse("2027-03-31T00:00")))
+                .isEqualTo("2027-04-30T09:30");
+        assertThat(Retest.parse("third monday 23:59").next(parse("2027-07-01T00:00")))
+                .isEqualTo("2027-07-19T23:59");
     }
 
     @Test
@@ -31,7 +33,8 @@ class RetestTest {
 
     @Test
     void anotherFormIsRefusedWithAnExample() {
-        for (String text : List.of("", "sunday 03:00", "fifth sunday 03:00", "first sonday 03:00", "first sunday 24:00")) {
+        for (String text :
+                List.of("", "sunday 03:00", "fifth sunday 03:00", "first sonday 03:00", "first sunday 24:00")) {
             assertThatThrownBy(() -> Retest.parse(text))
                     .hasMessageStartingWith("'" + text + "'")
                     .hasMessageEndingWith("such as 'first sunday 03:00'");

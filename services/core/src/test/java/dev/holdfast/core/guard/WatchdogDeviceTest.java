@@ -13,11 +13,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The timing of a node with a watchdog device. */
 class WatchdogDeviceTest {
 
-    private static final WatchdogDevice EXACT = device(IntStream.rangeClosed(3, 45).toArray());
+    private static final WatchdogDevice EXACT =
+            device(IntStream.rangeClosed(3, 45).toArray());
     private static final WatchdogDevice COARSE = device(8, 16);
 
     @ParameterizedTest
-    @CsvSource({"quick, 7500, 3000, 11000", "fast, 8000, 3000, 12000", "default, 11000, 5000, 18000", "careful, 21000, 10000, 36000"})
+    @CsvSource({
+        "quick, 7500, 3000, 11000",
+        "fast, 8000, 3000, 12000",
+        "default, 11000, 5000, 18000",
+        "careful, 21000, 10000, 36000"
+    })
     void profilesAreAsTheManualSays(String profile, long leaseMs, long wdMs, long fencedMs) {
         Timing own = EXACT.timingFor(Timing.named(profile));
 
@@ -36,7 +42,8 @@ class WatchdogDeviceTest {
                 Duration killedAt = own.lease().minus(own.wd()).plus(timeout).minus(WatchdogDevice.TIME_TO_KILL);
 
                 assertThat(killedAt).isGreaterThanOrEqualTo(cluster.lease());
-                assertThat(timeout.plus(timeout.dividedBy(50)).plusMillis(250)).isLessThanOrEqualTo(own.wd().plus(own.margin()));
+                assertThat(timeout.plus(timeout.dividedBy(50)).plusMillis(250))
+                        .isLessThanOrEqualTo(own.wd().plus(own.margin()));
                 assertThat(own.feed().multipliedBy(2)).isLessThanOrEqualTo(timeout.minusSeconds(1));
             }
         }
@@ -55,10 +62,18 @@ class WatchdogDeviceTest {
 
     private static Timing timing(long wdMs, long marginMs) {
         Duration wd = Duration.ofMillis(wdMs);
-        return new Timing("own", Duration.ofMillis(500), wd.plusSeconds(5), wd, wd.dividedBy(2), Duration.ofMillis(marginMs), 0.001);
+        return new Timing(
+                "own",
+                Duration.ofMillis(500),
+                wd.plusSeconds(5),
+                wd,
+                wd.dividedBy(2),
+                Duration.ofMillis(marginMs),
+                0.001);
     }
 
     private static WatchdogDevice device(int... seconds) {
-        return new WatchdogDevice("timer", IntStream.of(seconds).mapToObj(Duration::ofSeconds).toList());
+        return new WatchdogDevice(
+                "timer", IntStream.of(seconds).mapToObj(Duration::ofSeconds).toList());
     }
 }

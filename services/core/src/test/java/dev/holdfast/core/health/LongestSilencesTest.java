@@ -107,8 +107,21 @@ class LongestSilencesTest {
         offset++;
         silences.read(
                 new Heartbeat(
-                        node, "topic", incarnation, "boot", offset, others, 0, acked.getOrDefault(node, -1L), now, Duration.ZERO,
-                        Duration.ZERO, "process", 1, Map.of(), null),
+                        node,
+                        "topic",
+                        incarnation,
+                        "boot",
+                        offset,
+                        others,
+                        0,
+                        acked.getOrDefault(node, -1L),
+                        now,
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        "process",
+                        1,
+                        Map.of(),
+                        null),
                 offset);
         seen.put(node, new Heartbeat.Seen(incarnation, offset, offset, now));
         acked.put(node, offset);

@@ -46,7 +46,8 @@ class SortedTreeTest {
 
         compare();
         assertThat(expected.keySet()).allMatch(key -> tree.get(key) == expected.get(key));
-        assertThat(Sorted.keysNotSharedWith(Sorted.with(tree, "k7", "other"), tree)).containsExactly("k7");
+        assertThat(Sorted.keysNotSharedWith(Sorted.with(tree, "k7", "other"), tree))
+                .containsExactly("k7");
         assertThat(Sorted.with(tree, "k7", "other")).isNotEqualTo(tree);
     }
 
@@ -73,13 +74,16 @@ class SortedTreeTest {
         assertThat(Sorted.keysNotSharedWith(tree, older)).isEqualTo(notShared(expected, olderExpected));
         assertThat(Sorted.keysNotSharedWith(older, tree)).isEqualTo(notShared(olderExpected, expected));
         if (!expected.isEmpty()) {
-            assertThat(List.of(tree.firstKey(), tree.lastKey())).containsExactly(expected.firstKey(), expected.lastKey());
+            assertThat(List.of(tree.firstKey(), tree.lastKey()))
+                    .containsExactly(expected.firstKey(), expected.lastKey());
         }
         older = tree;
         olderExpected = new TreeMap<>(expected);
     }
 
     private static List<String> notShared(Map<String, Object> one, Map<String, Object> other) {
-        return one.keySet().stream().filter(key -> one.get(key) != other.get(key)).toList();
+        return one.keySet().stream()
+                .filter(key -> one.get(key) != other.get(key))
+                .toList();
     }
 }

@@ -30,8 +30,11 @@ public final class SchemaGate {
 
     public SchemaGate(Codecs codecs) {
         this.guarded = Stream.of(
-                        TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.REPLICA_REPORTS,
-                        TopicCatalogue.CLUSTER_SETTINGS, TopicCatalogue.FENCE_REPORTS)
+                        TopicCatalogue.OPERATOR_COMMANDS,
+                        TopicCatalogue.GUEST_SPECS,
+                        TopicCatalogue.REPLICA_REPORTS,
+                        TopicCatalogue.CLUSTER_SETTINGS,
+                        TopicCatalogue.FENCE_REPORTS)
                 .collect(Collectors.toMap(Topic::name, codecs::of));
     }
 
@@ -62,8 +65,8 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.TestWatchdog;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
-            case FenceCheck check -> true;
-            case PowerOnReport report -> true;
+            case FenceCheck _ -> true;
+            case PowerOnReport _ -> true;
             case GuestSpecChange change -> change.spec().backup() != null;
             default -> body instanceof BackupReport;
         };

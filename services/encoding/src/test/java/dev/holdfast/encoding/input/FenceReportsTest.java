@@ -35,6 +35,7 @@ class FenceReportsTest {
     @Test
     void whatGoesIntoTheStateIsBounded() {
         assertThat(aboutA("x".repeat(4_001)))
-                .allSatisfy(report -> assertThat(Impossible.in("a", report).map(Impossible::field)).contains("detail"));
+                .allSatisfy(report -> assertThat(Impossible.in("a", report).map(Impossible::field))
+                        .contains("detail"));
     }
 }

@@ -98,15 +98,25 @@ class SchemaGateTest {
                 settings(plain.nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of()), "who", "why")),
                 settings(plain.withGap(new MeasuredGap(5, Duration.ofSeconds(3)))),
                 fenceReport(new FenceReport("a", new Incarnation(1, 1), true, "b", "", 7, "bmc", Duration.ZERO)),
-                fenceReport(new FenceCheck("a", "bmc", "b", "digest", Power.ON, null, Duration.ZERO, "", Instant.EPOCH, null)),
+                fenceReport(new FenceCheck(
+                        "a", "bmc", "b", "digest", Power.ON, null, Duration.ZERO, "", Instant.EPOCH, null)),
                 fenceReport(new PowerOnReport("a", 7, "b", true, "")));
 
         assertThat(early).allSatisfy(record -> {
-            assertThat(new InputReader(NEWEST).read(new SchemaGate(OLDER).pass(record)).input().body()).isInstanceOf(Unreadable.class);
-            assertThat(new InputReader(NEWEST).read(new SchemaGate(NEWEST).pass(record)).input().body()).isNotInstanceOf(Unreadable.class);
+            assertThat(new InputReader(NEWEST)
+                            .read(new SchemaGate(OLDER).pass(record))
+                            .input()
+                            .body())
+                    .isInstanceOf(Unreadable.class);
+            assertThat(new InputReader(NEWEST)
+                            .read(new SchemaGate(NEWEST).pass(record))
+                            .input()
+                            .body())
+                    .isNotInstanceOf(Unreadable.class);
         });
         assertThat(List.of(settings(plain), fenceReport(new FenceReport("a", new Incarnation(1, 1), true, "b", ""))))
-                .allSatisfy(record -> assertThat(new SchemaGate(OLDER).pass(record)).isSameAs(record));
+                .allSatisfy(
+                        record -> assertThat(new SchemaGate(OLDER).pass(record)).isSameAs(record));
     }
 
     private static Consumed settings(ClusterSettings settings) {

@@ -31,9 +31,15 @@ public final class WatchdogFile implements WatchdogDriver {
     private static final int CLOSED = -1;
 
     private static final MethodHandle OPEN = Linkage.call(
-            "open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), Linker.Option.firstVariadicArg(2), Linkage.WITH_ERRNO);
+            "open",
+            FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT),
+            Linker.Option.firstVariadicArg(2),
+            Linkage.WITH_ERRNO);
     private static final MethodHandle IOCTL = Linkage.call(
-            "ioctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS), Linker.Option.firstVariadicArg(2), Linkage.WITH_ERRNO);
+            "ioctl",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS),
+            Linker.Option.firstVariadicArg(2),
+            Linkage.WITH_ERRNO);
     private static final MethodHandle WRITE =
             Linkage.call("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG), Linkage.WITH_ERRNO);
 

@@ -50,13 +50,16 @@ public final class DeviceFacts {
 
     void requireStoppable() throws IOException {
         if (device.equals(LEGACY)) {
-            throw new IOException(device + " does not say which device it is. Name one with its number, such as " + FIRST);
+            throw new IOException(
+                    device + " does not say which device it is. Name one with its number, such as " + FIRST);
         }
         if (!Files.exists(file())) {
-            throw new IOException(device + " does not exist. Load the driver of the board's watchdog, such as iTCO_wdt or sp5100_tco");
+            throw new IOException(device
+                    + " does not exist. Load the driver of the board's watchdog, such as iTCO_wdt or sp5100_tco");
         }
         if (!Files.exists(attribute("nowayout"))) {
-            throw new IOException(device + " is not a watchdog device that /sys/class/watchdog describes. Name one that is listed there");
+            throw new IOException(device
+                    + " is not a watchdog device that /sys/class/watchdog describes. Name one that is listed there");
         }
         if (!Files.isWritable(file())) {
             throw new IOException("this user may not write to " + device + ". Run the node as root");
@@ -84,8 +87,9 @@ public final class DeviceFacts {
     }
 
     private IOException heldBy(String holder) {
-        return new IOException(device + " is held by " + holder + ". Only one process can use a device. Load the driver of another "
-                + "one and name that, or free this one");
+        return new IOException(
+                device + " is held by " + holder + ". Only one process can use a device. Load the driver of another "
+                        + "one and name that, or free this one");
     }
 
     private Optional<String> holder() {
@@ -118,7 +122,8 @@ public final class DeviceFacts {
     }
 
     private String describe(String process) throws IOException {
-        String program = Files.readString(root.resolve("proc/" + process + "/comm")).strip();
+        String program =
+                Files.readString(root.resolve("proc/" + process + "/comm")).strip();
         return switch (program) {
             case "watchdog-mux" -> "watchdog-mux (Proxmox HA)";
             case "systemd" -> "systemd (RuntimeWatchdogSec)";
@@ -136,7 +141,9 @@ public final class DeviceFacts {
     }
 
     private Path attribute(String name) throws IOException {
-        return root.resolve("sys/class/watchdog").resolve(file().toRealPath().getFileName().toString()).resolve(name);
+        return root.resolve("sys/class/watchdog")
+                .resolve(file().toRealPath().getFileName().toString())
+                .resolve(name);
     }
 
     private String read(String name) throws IOException {

@@ -60,8 +60,8 @@ public final class DeviceFeeder {
                 driver.stop();
             }
             device = new WatchdogDevice(name, timeouts);
-            log.accept("watchdog " + facts.device() + " is " + name + ", with timeouts from " + timeouts.getFirst() + " to "
-                    + timeouts.getLast());
+            log.accept("watchdog " + facts.device() + " is " + name + ", with timeouts from " + timeouts.getFirst()
+                    + " to " + timeouts.getLast());
         }
         return device;
     }
@@ -86,7 +86,8 @@ public final class DeviceFeeder {
     public void pause() throws IOException {
         driver.keepAlive();
         paused = true;
-        log.accept("test: watchdog " + facts.device() + " is not fed any more, and must reset this machine in " + timeout);
+        log.accept(
+                "test: watchdog " + facts.device() + " is not fed any more, and must reset this machine in " + timeout);
     }
 
     /** The next feed reaches the device again. */
@@ -152,8 +153,8 @@ public final class DeviceFeeder {
 
     private List<Duration> measure() throws IOException {
         if (!driver.outlivesItsProcess()) {
-            throw new IOException(facts.device() + " stops when a killed guard closes it, as its driver has no MAGICCLOSE. "
-                    + "Use another device");
+            throw new IOException(facts.device()
+                    + " stops when a killed guard closes it, as its driver has no MAGICCLOSE. " + "Use another device");
         }
         int shortest = (int) WatchdogDevice.SHORTEST_TIMEOUT.toSeconds();
         int longest = (int) WatchdogDevice.LONGEST_TIMEOUT.toSeconds();
@@ -164,7 +165,8 @@ public final class DeviceFeeder {
             }
         }
         if (timeouts.isEmpty()) {
-            throw new IOException(facts.device() + " has no timeout from " + shortest + " s to " + longest + " s. Use another device");
+            throw new IOException(facts.device() + " has no timeout from " + shortest + " s to " + longest
+                    + " s. Use another device");
         }
         return timeouts;
     }

@@ -61,7 +61,8 @@ class DeviceFeederTest {
         feeder.stop();
         feeder.stop();
 
-        assertThat(driver.calls).containsExactly("open", "set 3", "keepAlive", "keepAlive", "set 5", "keepAlive", "stop");
+        assertThat(driver.calls)
+                .containsExactly("open", "set 3", "keepAlive", "keepAlive", "set 5", "keepAlive", "stop");
     }
 
     @Test
@@ -129,18 +130,24 @@ class DeviceFeederTest {
     })
     void busyDeviceNamesItsHolder(String program, String holds, String holder) throws IOException {
         write("proc/7/comm", program);
-        Files.createSymbolicLink(Files.createDirectory(root.resolve("proc/7/fd")).resolve("3"), Path.of(holds));
+        Files.createSymbolicLink(
+                Files.createDirectory(root.resolve("proc/7/fd")).resolve("3"), Path.of(holds));
         driver.busy = true;
 
-        assertThatIOException().isThrownBy(feeder::examine).withMessageStartingWith("/dev/watchdog0 is held by " + holder);
+        assertThatIOException()
+                .isThrownBy(feeder::examine)
+                .withMessageStartingWith("/dev/watchdog0 is held by " + holder);
     }
 
     @ParameterizedTest
-    @CsvSource({"/dev/watchdog, with its number", "/dev/watchdog1, does not exist", "/dev/sda, is not a watchdog device"})
+    @CsvSource({"/dev/watchdog, with its number", "/dev/watchdog1, does not exist", "/dev/sda, is not a watchdog device"
+    })
     void otherPathsAreRefused(String path, String reason) throws IOException {
         write("dev/sda", "");
 
-        assertThatIOException().isThrownBy(new DeviceFacts(Path.of(path), root)::requireUsable).withMessageContaining(reason);
+        assertThatIOException()
+                .isThrownBy(new DeviceFacts(Path.of(path), root)::requireUsable)
+                .withMessageContaining(reason);
     }
 
     @Test
@@ -162,7 +169,8 @@ class DeviceFeederTest {
 
     private Duration feed(long wdMs) throws IOException {
         Duration wd = Duration.ofMillis(wdMs);
-        return feeder.feed(new Watch.Armed(new Incarnation(1, 1), wd, NOW.plus(wd), NOW), NOW).deadline();
+        return feeder.feed(new Watch.Armed(new Incarnation(1, 1), wd, NOW.plus(wd), NOW), NOW)
+                .deadline();
     }
 
     private void attribute(String name, String value) throws IOException {

@@ -26,10 +26,11 @@ public final class BrokerRoles {
 
     /** From memory, with what the quorum service of this node says of itself. */
     public NodeRoles held(boolean decides, boolean caughtUp) {
-        List<PartitionRegistration> own = controller.metadataCache().currentImage().topics().topicsById().values().stream()
-                .flatMap(topic -> topic.partitions().values().stream())
-                .filter(partition -> Replicas.contains(partition.replicas, id))
-                .toList();
+        List<PartitionRegistration> own =
+                controller.metadataCache().currentImage().topics().topicsById().values().stream()
+                        .flatMap(topic -> topic.partitions().values().stream())
+                        .filter(partition -> Replicas.contains(partition.replicas, id))
+                        .toList();
         boolean leads = !own.isEmpty() && own.stream().allMatch(partition -> partition.leader == id);
         boolean inSync = !own.isEmpty() && own.stream().allMatch(partition -> Replicas.contains(partition.isr, id));
         return new NodeRoles(controller.controller().isActive(), leads, decides, inSync && caughtUp);

@@ -54,7 +54,8 @@ final class LostCoordinator implements MetadataPublisher {
     /** The topic has one partition: offsets.topic.num.partitions. */
     private static OptionalInt coordinator(MetadataImage image) {
         TopicImage groups = image.topics().getTopic(Topic.GROUP_METADATA_TOPIC_NAME);
-        PartitionRegistration partition = groups == null ? null : groups.partitions().get(0);
+        PartitionRegistration partition =
+                groups == null ? null : groups.partitions().get(0);
         return partition == null ? OptionalInt.empty() : OptionalInt.of(partition.leader);
     }
 }

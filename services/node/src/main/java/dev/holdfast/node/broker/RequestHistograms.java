@@ -15,14 +15,30 @@ final class RequestHistograms {
 
     /** Only the frequent ones: a plain histogram takes its 8 kB at once. */
     private static final List<String> REQUESTS = List.of(
-            ApiKeys.FETCH.name, RequestMetrics.CONSUMER_FETCH_METRIC_NAME, RequestMetrics.FOLLOW_FETCH_METRIC_NAME,
-            ApiKeys.PRODUCE.name, ApiKeys.BROKER_HEARTBEAT.name, ApiKeys.STREAMS_GROUP_HEARTBEAT.name, ApiKeys.METADATA.name,
-            ApiKeys.LIST_OFFSETS.name, ApiKeys.ADD_PARTITIONS_TO_TXN.name, ApiKeys.TXN_OFFSET_COMMIT.name, ApiKeys.END_TXN.name,
+            ApiKeys.FETCH.name,
+            RequestMetrics.CONSUMER_FETCH_METRIC_NAME,
+            RequestMetrics.FOLLOW_FETCH_METRIC_NAME,
+            ApiKeys.PRODUCE.name,
+            ApiKeys.BROKER_HEARTBEAT.name,
+            ApiKeys.STREAMS_GROUP_HEARTBEAT.name,
+            ApiKeys.METADATA.name,
+            ApiKeys.LIST_OFFSETS.name,
+            ApiKeys.ADD_PARTITIONS_TO_TXN.name,
+            ApiKeys.TXN_OFFSET_COMMIT.name,
+            ApiKeys.END_TXN.name,
             ApiKeys.WRITE_TXN_MARKERS.name);
 
     private static final List<String> HISTOGRAMS = List.of(
-            "RequestQueueTimeMs", "LocalTimeMs", "RemoteTimeMs", "ThrottleTimeMs", "ResponseQueueTimeMs", "ResponseSendTimeMs",
-            "TotalTimeMs", "RequestBytes", "MessageConversionsTimeMs", "TemporaryMemoryBytes");
+            "RequestQueueTimeMs",
+            "LocalTimeMs",
+            "RemoteTimeMs",
+            "ThrottleTimeMs",
+            "ResponseQueueTimeMs",
+            "ResponseSendTimeMs",
+            "TotalTimeMs",
+            "RequestBytes",
+            "MessageConversionsTimeMs",
+            "TemporaryMemoryBytes");
 
     private RequestHistograms() {}
 

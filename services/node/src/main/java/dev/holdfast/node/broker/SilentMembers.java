@@ -51,8 +51,14 @@ final class SilentMembers {
     /** To be called once the broker serves. Ends with the broker. */
     static void watch(NodeConfig config, BrokerServer broker) {
         SilentMembers members = new SilentMembers(broker.groupCoordinator());
-        LostCoordinator watch = new LostCoordinator(config.id(), silent -> Thread.ofPlatform().daemon().name("silent-members")
-                .start(() -> members.remove(config.cluster().nodeOf(silent), () -> broker.metadataCache().isBrokerFenced(silent))));
+        LostCoordinator watch = new LostCoordinator(
+                config.id(),
+                silent -> Thread.ofPlatform()
+                        .daemon()
+                        .name("silent-members")
+                        .start(() -> members.remove(
+                                config.cluster().nodeOf(silent),
+                                () -> broker.metadataCache().isBrokerFenced(silent))));
         broker.sharedServer().loader().installPublishers(List.of(watch));
     }
 
@@ -66,17 +72,22 @@ final class SilentMembers {
                 }
             }
         } catch (ExecutionException | TimeoutException notNow) {
-            LOG.info("the quorum service of node {} stays in the group until its session ends: {}", node, notNow.toString());
+            LOG.info(
+                    "the quorum service of node {} stays in the group until its session ends: {}",
+                    node,
+                    notNow.toString());
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private DescribedGroup loadedGroup(long deadline) throws ExecutionException, InterruptedException, TimeoutException {
+    private DescribedGroup loadedGroup(long deadline)
+            throws ExecutionException, InterruptedException, TimeoutException {
         while (System.nanoTime() - deadline < 0) {
             DescribedGroup group = coordinator
                     .streamsGroupDescribe(context(ApiKeys.STREAMS_GROUP_DESCRIBE), List.of(QuorumSettings.APPLICATION))
-                    .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).getFirst();
+                    .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    .getFirst();
             if (group.errorCode() == Errors.NONE.code()) {
                 return group;
             }
@@ -90,15 +101,23 @@ final class SilentMembers {
                 .setGroupId(QuorumSettings.APPLICATION)
                 .setMemberId(member.memberId())
                 .setMemberEpoch(StreamsGroupHeartbeatRequest.LEAVE_GROUP_MEMBER_EPOCH);
-        short error = coordinator.streamsGroupHeartbeat(context(ApiKeys.STREAMS_GROUP_HEARTBEAT), leaving)
-                .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS).data().errorCode();
+        short error = coordinator
+                .streamsGroupHeartbeat(context(ApiKeys.STREAMS_GROUP_HEARTBEAT), leaving)
+                .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .data()
+                .errorCode();
         return error == Errors.NONE.code() ? "done" : Errors.forCode(error).message();
     }
 
     private static RequestContext context(ApiKeys request) {
         return new RequestContext(
-                new RequestHeader(request, request.latestVersion(), "silent-members", 0), "", InetAddress.getLoopbackAddress(),
-                KafkaPrincipal.ANONYMOUS, new ListenerName(BrokerProperties.BROKER_LISTENER), SecurityProtocol.PLAINTEXT,
-                ClientInformation.EMPTY, false);
+                new RequestHeader(request, request.latestVersion(), "silent-members", 0),
+                "",
+                InetAddress.getLoopbackAddress(),
+                KafkaPrincipal.ANONYMOUS,
+                new ListenerName(BrokerProperties.BROKER_LISTENER),
+                SecurityProtocol.PLAINTEXT,
+                ClientInformation.EMPTY,
+                false);
     }
 }

@@ -124,10 +124,11 @@ final class LevelChecks {
             return;
         }
         Map<Key, Slot> next = new HashMap<>();
-        settings.nodes().forEach((node, levels) -> levels.forEach(level -> {
-            Key key = new Key(node, level);
-            next.put(key, slots.getOrDefault(key, new Slot(nanos.getAsLong())));
-        }));
+        settings.nodes()
+                .forEach((node, levels) -> levels.forEach(level -> {
+                    Key key = new Key(node, level);
+                    next.put(key, slots.getOrDefault(key, new Slot(nanos.getAsLong())));
+                }));
         slots = next;
         followed = settings;
     }
@@ -145,7 +146,8 @@ final class LevelChecks {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException failed) {
-            LOG.warn("Cannot report on level {} of {}, retrying: {}", key.level().name(), key.node(), failed.toString());
+            LOG.warn(
+                    "Cannot report on level {} of {}, retrying: {}", key.level().name(), key.node(), failed.toString());
         } finally {
             finished(slot, well);
         }
@@ -186,7 +188,8 @@ final class LevelChecks {
     }
 
     private synchronized void finished(Slot slot, boolean well) {
-        Duration usual = shorter(READ_EVERY.plusMinutes(Math.max(0, slots.size() - READ_EVERY.toMinutes())), LONGEST_PAUSE);
+        Duration usual =
+                shorter(READ_EVERY.plusMinutes(Math.max(0, slots.size() - READ_EVERY.toMinutes())), LONGEST_PAUSE);
         slot.running = false;
         slot.dueAt = nanos.getAsLong() + (well ? usual : slot.afterFailure).toNanos();
         slot.afterFailure = well ? AFTER_FAILURE : shorter(slot.afterFailure.multipliedBy(2), usual);

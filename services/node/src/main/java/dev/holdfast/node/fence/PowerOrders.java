@@ -108,7 +108,9 @@ final class PowerOrders {
         close(order.node(), order.order() - 1);
         Map<FenceLevel, EarlyReading> readings = early.remove(order.node());
         Verdict verdict = judge(order);
-        if (verdict == Verdict.NOT_ASKED || verdict == Verdict.CLOSED || order.order() <= taken.getOrDefault(order.node(), 0L)) {
+        if (verdict == Verdict.NOT_ASKED
+                || verdict == Verdict.CLOSED
+                || order.order() <= taken.getOrDefault(order.node(), 0L)) {
             cancel(readings);
             return;
         }
@@ -140,23 +142,32 @@ final class PowerOrders {
         } else {
             outcome = switching.restore();
         }
-        Duration took = Duration.ofMillis(Duration.ofNanos(System.nanoTime() - readAt).toMillis());
+        Duration took =
+                Duration.ofMillis(Duration.ofNanos(System.nanoTime() - readAt).toMillis());
         if (!ended && judge(order) != Verdict.CLOSED) {
             host.report(
                     order.node(),
                     order instanceof FenceNode cut
                             ? new FenceReport(
-                                    cut.node(), cut.incarnation(), outcome.done(), host.node(), outcome.detail(),
-                                    cut.order(), outcome.level(), took)
-                            : new PowerOnReport(order.node(), order.order(), host.node(), outcome.done(), outcome.detail()));
+                                    cut.node(),
+                                    cut.incarnation(),
+                                    outcome.done(),
+                                    host.node(),
+                                    outcome.detail(),
+                                    cut.order(),
+                                    outcome.level(),
+                                    took)
+                            : new PowerOnReport(
+                                    order.node(), order.order(), host.node(), outcome.done(), outcome.detail()));
         }
         LOG.info("order={} node={} took={}ms {}", order.order(), order.node(), took.toMillis(), outcome.detail());
     }
 
     /** Only levels that need an "on" (F8) are read further, later ones while the first has its head start. */
     private void prepare(List<FenceLevel> levels, Map<FenceLevel, EarlyReading> readings) {
-        List<FenceLevel> needed =
-                levels.stream().filter(level -> !AgentFamily.tellsOff(level.agent())).toList();
+        List<FenceLevel> needed = levels.stream()
+                .filter(level -> !AgentFamily.tellsOff(level.agent()))
+                .toList();
         readings.forEach((level, reading) -> {
             if (!needed.contains(level)) {
                 reading.cancel();
@@ -165,7 +176,8 @@ final class PowerOrders {
         readings.keySet().retainAll(needed);
         needed.stream()
                 .filter(level -> !level.equals(levels.getFirst()))
-                .forEach(level -> readings.computeIfAbsent(level, _ -> EarlyReading.begin(devices, level, Duration.ZERO)));
+                .forEach(level ->
+                        readings.computeIfAbsent(level, _ -> EarlyReading.begin(devices, level, Duration.ZERO)));
         readings.values().forEach(EarlyReading::hurry);
     }
 
@@ -174,15 +186,16 @@ final class PowerOrders {
         NodeState victim = host.nodes().get(order.node());
         boolean onlyTested = order instanceof FenceNode cut && cut.purpose() == CutPurpose.FAILURE;
         List<FenceLevel> set = host.levelsOf(order.node());
-        List<String> names =
-                switch (order) {
-                    case FenceNode cut -> cut.levels();
-                    case PowerOnNode on -> on.levels();
-                };
+        List<String> names = switch (order) {
+            case FenceNode cut -> cut.levels();
+            case PowerOnNode on -> on.levels();
+        };
         return names.stream()
                 .distinct()
                 .flatMap(name -> set.stream().filter(level -> level.name().equals(name)))
-                .filter(level -> !onlyTested || (victim != null && NodeFencing.of(victim).level(level).isTested()))
+                .filter(level -> !onlyTested
+                        || (victim != null
+                                && NodeFencing.of(victim).level(level).isTested()))
                 .toList();
     }
 

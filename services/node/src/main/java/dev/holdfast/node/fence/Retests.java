@@ -45,7 +45,9 @@ final class Retests {
         }
         Map<String, NodeState> nodes = host.nodes();
         NodeState own = nodes.get(host.node());
-        if (own == null || own.liveness() != Liveness.LIVE || nodes.values().stream().anyMatch(Retests::isBusy)) {
+        if (own == null
+                || own.liveness() != Liveness.LIVE
+                || nodes.values().stream().anyMatch(Retests::isBusy)) {
             return;
         }
         String quarter = Retest.quarter(open.get());
@@ -64,12 +66,15 @@ final class Retests {
         return level.isTested()
                 && level.testedAt() != null
                 && (level.triedAt() == null
-                        || Retest.quarter(LocalDateTime.ofInstant(level.triedAt(), zone)).compareTo(quarter) < 0);
+                        || Retest.quarter(LocalDateTime.ofInstant(level.triedAt(), zone))
+                                        .compareTo(quarter)
+                                < 0);
     }
 
     private void ask(FenceLevel level, String quarter, long span, ZonedDateTime now) {
         String name = String.join("/", "retest", quarter, host.node(), level.name(), String.valueOf(span));
-        String id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+        String id =
+                UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
         if (!id.equals(askedLast)) {
             askedLast = id;
             host.ask(new OperatorCommand(

@@ -107,7 +107,8 @@ final class Switching {
                     }
                 }
             }
-            return new Outcome(failures.isEmpty(), "", failures.isEmpty() ? "power read as on" : String.join("; ", failures));
+            return new Outcome(
+                    failures.isEmpty(), "", failures.isEmpty() ? "power read as on" : String.join("; ", failures));
         } finally {
             killAll();
         }
@@ -153,7 +154,8 @@ final class Switching {
         threads.add(Thread.ofPlatform().daemon().name("fence-" + level.name()).start(() -> {
             try {
                 String failure = work.failure(level);
-                outcomes.add(new Outcome(failure == null, level.name(), failure == null ? "" : level.name() + ": " + failure));
+                outcomes.add(new Outcome(
+                        failure == null, level.name(), failure == null ? "" : level.name() + ": " + failure));
             } catch (InterruptedException killed) {
                 // Nobody waits for it.
             }

@@ -47,7 +47,12 @@ public final class RoleKeeper implements AutoCloseable {
     private RoleMove begun;
 
     /** @param held told of the roles at each look; of null when they are not known */
-    public RoleKeeper(NodeConfig config, EmbeddedBroker broker, QuorumService quorum, DecisionWatch watch, Consumer<NodeRoles> held) {
+    public RoleKeeper(
+            NodeConfig config,
+            EmbeddedBroker broker,
+            QuorumService quorum,
+            DecisionWatch watch,
+            Consumer<NodeRoles> held) {
         this.config = config;
         this.broker = broker;
         this.quorum = quorum;
@@ -56,7 +61,8 @@ public final class RoleKeeper implements AutoCloseable {
     }
 
     private static ScheduledExecutorService thread(String name) {
-        return Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name(name).factory());
+        return Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name(name).factory());
     }
 
     /** To be called once the broker serves. */
@@ -83,7 +89,8 @@ public final class RoleKeeper implements AutoCloseable {
     private void readLag() {
         try {
             QuorumStatus status = quorum.status();
-            boolean keepsNone = status.changelogLag() < 0 && config.cluster().voters().size() > 3;
+            boolean keepsNone =
+                    status.changelogLag() < 0 && config.cluster().voters().size() > 3;
             caughtUp = status.phase() == QuorumStatus.Phase.RUNNING && (status.isCaughtUp() || keepsNone);
         } catch (RuntimeException unknown) {
             caughtUp = false;
@@ -96,8 +103,14 @@ public final class RoleKeeper implements AutoCloseable {
         RoleMove move = from == null ? null : from.roles().move();
         if (move != null && move.equals(seen) && !move.equals(begun)) {
             begun = move;
-            RolePart part = RolePart.of(config.node(), from.name(), move, config.cluster().voters().size());
-            LOG.info("the {} moves from {} to {}; this node's part: {}", move.role().words(), from.name(), move.to(), part);
+            RolePart part = RolePart.of(
+                    config.node(), from.name(), move, config.cluster().voters().size());
+            LOG.info(
+                    "the {} moves from {} to {}; this node's part: {}",
+                    move.role().words(),
+                    from.name(),
+                    move.to(),
+                    part);
             work.execute(() -> play(part));
         }
         seen = move;
@@ -106,7 +119,7 @@ public final class RoleKeeper implements AutoCloseable {
     private void play(RolePart part) {
         try {
             switch (part) {
-                case NONE -> { }
+                case NONE -> {}
                 case RESIGN -> {
                     Thread.sleep(RESIGN_AFTER);
                     broker.roles().resign();

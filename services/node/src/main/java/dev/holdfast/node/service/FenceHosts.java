@@ -38,7 +38,11 @@ final class FenceHosts {
     private final NodeBeans.Encoders encoders;
 
     FenceHosts(
-            NodeConfig config, NodeFolder folder, DecisionWatch log, Optional<Agent> agent, NodeBeans.Encoders encoders) {
+            NodeConfig config,
+            NodeFolder folder,
+            DecisionWatch log,
+            Optional<Agent> agent,
+            NodeBeans.Encoders encoders) {
         this.config = config;
         this.folder = folder;
         this.log = log;
@@ -105,7 +109,8 @@ final class FenceHosts {
                 send(record);
                 return;
             }
-            Outcome outcome = new RequestClient(config.cluster(), folder.secrets().of(ServiceName.RECOVERY)).submit(record);
+            Outcome outcome =
+                    new RequestClient(config.cluster(), folder.secrets().of(ServiceName.RECOVERY)).submit(record);
             if (!(outcome instanceof Outcome.Written)) {
                 LOG.warn("Cannot ask for the {}: {}", command.why(), outcome);
             }

@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LifeTest {
 
     private static final Incarnation FIRST = new Incarnation(1, 1);
-    private static final WatchdogDevice DEVICE = new WatchdogDevice("timer", List.of(Duration.ofSeconds(4), Duration.ofSeconds(8)));
+    private static final WatchdogDevice DEVICE =
+            new WatchdogDevice("timer", List.of(Duration.ofSeconds(4), Duration.ofSeconds(8)));
 
     @TempDir
     private Path folder;
@@ -278,7 +279,10 @@ class LifeTest {
         assertThat(first.guardKind()).isEqualTo("timer");
         assertThat(first.wd()).hasSeconds(4);
         assertThat(first.lease()).hasSeconds(8);
-        assertThat(node.log.await(Heartbeat.class, beat -> beat.settingsVersion() > 1).wd()).hasSeconds(8);
+        assertThat(node.log
+                        .await(Heartbeat.class, beat -> beat.settingsVersion() > 1)
+                        .wd())
+                .hasSeconds(8);
     }
 
     @Test
@@ -301,15 +305,19 @@ class LifeTest {
         assertThat(node.guard.calls).doesNotContain("beginTest");
 
         life.watchdog(trial(FIRST, true));
-        long unfed = node.log.await(Heartbeat.class, beat -> beat.guardKind().equals("timer, not fed")).seq();
+        long unfed = node.log
+                .await(Heartbeat.class, beat -> beat.guardKind().equals("timer, not fed"))
+                .seq();
         life.watchdog(new WatchdogEvent.WatchdogJudged("a", "command-1", null, "over"));
 
-        node.log.await(Heartbeat.class, beat -> beat.seq() > unfed && beat.guardKind().equals("timer"));
+        node.log.await(
+                Heartbeat.class, beat -> beat.seq() > unfed && beat.guardKind().equals("timer"));
         assertThat(node.guard.calls).endsWith("beginTest", "endTest");
     }
 
     private static WatchdogEvent trial(Incarnation of, boolean ordered) {
-        return new WatchdogEvent.WatchdogTestBegun("a", new WatchdogTrial("command-1", "timer", of, true, ordered, Duration.ZERO, null));
+        return new WatchdogEvent.WatchdogTestBegun(
+                "a", new WatchdogTrial("command-1", "timer", of, true, ordered, Duration.ZERO, null));
     }
 
     private void beginAndArm() throws Exception {

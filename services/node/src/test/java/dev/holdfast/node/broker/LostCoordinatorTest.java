@@ -64,8 +64,17 @@ class LostCoordinatorTest {
     }
 
     private void begin(int coordinator) {
-        publish(broker(1), broker(2), broker(3), new TopicRecord().setName(Topic.GROUP_METADATA_TOPIC_NAME).setTopicId(GROUPS),
-                new PartitionRecord().setTopicId(GROUPS).setPartitionId(0).setReplicas(BROKERS).setIsr(BROKERS).setLeader(coordinator));
+        publish(
+                broker(1),
+                broker(2),
+                broker(3),
+                new TopicRecord().setName(Topic.GROUP_METADATA_TOPIC_NAME).setTopicId(GROUPS),
+                new PartitionRecord()
+                        .setTopicId(GROUPS)
+                        .setPartitionId(0)
+                        .setReplicas(BROKERS)
+                        .setIsr(BROKERS)
+                        .setLeader(coordinator));
     }
 
     private static ApiMessage broker(int id) {
@@ -77,7 +86,9 @@ class LostCoordinatorTest {
     }
 
     private static ApiMessage fence(int id) {
-        return new BrokerRegistrationChangeRecord().setBrokerId(id).setFenced(BrokerRegistrationFencingChange.FENCE.value());
+        return new BrokerRegistrationChangeRecord()
+                .setBrokerId(id)
+                .setFenced(BrokerRegistrationFencingChange.FENCE.value());
     }
 
     private void publish(ApiMessage... records) {

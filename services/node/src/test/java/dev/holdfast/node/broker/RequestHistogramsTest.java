@@ -21,7 +21,9 @@ class RequestHistogramsTest {
 
         List<RequestMetrics> kafkas = List.of(new RequestMetrics("Fetch"), new RequestMetrics("Produce"));
 
-        assertThat(ours).contains(kafkas.getFirst().totalTimeHist, kafkas.getLast().totalTimeHist).isEqualTo(histograms());
+        assertThat(ours)
+                .contains(kafkas.getFirst().totalTimeHist, kafkas.getLast().totalTimeHist)
+                .isEqualTo(histograms());
     }
 
     private static Set<Metric> histograms() {

@@ -25,9 +25,12 @@ class SilentMembersTest {
     private final Deque<DescribedGroup> answers = new ArrayDeque<>();
     private final List<StreamsGroupHeartbeatRequestData> requests = new ArrayList<>();
     private final SilentMembers members = new SilentMembers((GroupCoordinator) Proxy.newProxyInstance(
-            getClass().getClassLoader(), new Class<?>[] {GroupCoordinator.class},
+            getClass().getClassLoader(),
+            new Class<?>[] {GroupCoordinator.class},
             (_, method, arguments) -> CompletableFuture.completedFuture(
-                    method.getName().equals("streamsGroupDescribe") ? List.of(answers.remove()) : heard(arguments[1]))));
+                    method.getName().equals("streamsGroupDescribe")
+                            ? List.of(answers.remove())
+                            : heard(arguments[1]))));
 
     @Test
     void onlyTheMemberOfTheSilentNodeLeavesOnceTheGroupIsLoaded() {
@@ -36,8 +39,11 @@ class SilentMembersTest {
 
         members.remove("a", () -> true);
 
-        assertThat(requests).containsExactly(
-                new StreamsGroupHeartbeatRequestData().setGroupId("holdfast-quorum").setMemberId("member of a").setMemberEpoch(-1));
+        assertThat(requests)
+                .containsExactly(new StreamsGroupHeartbeatRequestData()
+                        .setGroupId("holdfast-quorum")
+                        .setMemberId("member of a")
+                        .setMemberEpoch(-1));
     }
 
     @Test
@@ -59,9 +65,12 @@ class SilentMembersTest {
     }
 
     private static DescribedGroup groupOf(String... nodes) {
-        return new DescribedGroup().setMembers(Stream.of(nodes)
-                .map(node -> new Member().setMemberId("member of " + node).setClientId(node + "-streams-StreamThread-1-consumer"))
-                .toList());
+        return new DescribedGroup()
+                .setMembers(Stream.of(nodes)
+                        .map(node -> new Member()
+                                .setMemberId("member of " + node)
+                                .setClientId(node + "-streams-StreamThread-1-consumer"))
+                        .toList());
     }
 
     private StreamsGroupHeartbeatResult heard(Object request) {

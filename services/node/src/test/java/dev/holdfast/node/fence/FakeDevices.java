@@ -16,7 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A BMC and a PDU in memory. An outlet is named by its level and its number: bmc, pdu4. */
 final class FakeDevices implements FenceDevices {
 
-    static final FenceLevel BMC = new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of(), List.of(), Duration.ofMinutes(2));
+    static final FenceLevel BMC =
+            new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of(), List.of(), Duration.ofMinutes(2));
     static final FenceLevel PDU =
             new FenceLevel("pdu", "fence_apc_snmp", Map.of(), Map.of(), List.of("4", "12"), Duration.ofMinutes(2));
 

@@ -63,7 +63,8 @@ final class FakeHost implements FenceHost {
     }
 
     FakeHost untested(String node, FenceLevel... levels) {
-        FencingSettings fencing = new FencingSettings(null, Duration.ZERO, "first sunday 03:00", Map.of(node, List.of(levels)));
+        FencingSettings fencing =
+                new FencingSettings(null, Duration.ZERO, "first sunday 03:00", Map.of(node, List.of(levels)));
         settings = settings.nextWithFencing(fencing, "root", "test");
         return this;
     }
@@ -74,8 +75,26 @@ final class FakeHost implements FenceHost {
 
     void set(String node, Liveness liveness) {
         NodeState next = new NodeState(
-                node, FIRST, "boot", liveness, false, false, null, null, LAST_OFFSET, 1, 1, Duration.ZERO, Duration.ZERO,
-                "process", 1, Map.of(), null, Map.of(), null, null);
+                node,
+                FIRST,
+                "boot",
+                liveness,
+                false,
+                false,
+                null,
+                null,
+                LAST_OFFSET,
+                1,
+                1,
+                Duration.ZERO,
+                Duration.ZERO,
+                "process",
+                1,
+                Map.of(),
+                null,
+                Map.of(),
+                null,
+                null);
         nodes.merge(node, next, (before, after) -> after.withFencing(before.fencing()));
     }
 

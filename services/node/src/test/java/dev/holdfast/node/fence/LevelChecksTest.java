@@ -36,7 +36,9 @@ class LevelChecksTest {
         after(Duration.ZERO);
         devices.failing.add("bmc");
         assertThat(after(LevelChecks.READ_EVERY)).extracting(FenceCheck::detail).containsExactly("no answer");
-        assertThat(after(LevelChecks.AFTER_FAILURE)).as("the log still lacks it").hasSize(1);
+        assertThat(after(LevelChecks.AFTER_FAILURE))
+                .as("the log still lacks it")
+                .hasSize(1);
         assertThat(after(LevelChecks.AFTER_FAILURE)).isEmpty();
         assertThat(after(LevelChecks.AFTER_FAILURE)).hasSize(1);
     }
@@ -73,7 +75,9 @@ class LevelChecksTest {
             assertThat(check.detail()).isEqualTo("outlet 4 is on, but outlet 12 is off or does not exist");
         });
         devices.off.add("pdu4");
-        assertThat(after(LevelChecks.AFTER_FAILURE)).extracting(FenceCheck::power).containsExactly(Power.OFF);
+        assertThat(after(LevelChecks.AFTER_FAILURE))
+                .extracting(FenceCheck::power)
+                .containsExactly(Power.OFF);
     }
 
     @Test

@@ -44,7 +44,8 @@ class PowerOrdersTest {
         orders.see(cut(7, "bmc", "pdu"));
 
         FenceReport report = report();
-        assertThat(report).isEqualTo(new FenceReport("a", FIRST, true, "b", "power read as off", 7, "bmc", report.took()));
+        assertThat(report)
+                .isEqualTo(new FenceReport("a", FIRST, true, "b", "power read as off", 7, "bmc", report.took()));
         assertThat(devices.runs).filteredOn(run -> run.endsWith("bmc")).containsExactly("OFF bmc", "STATUS bmc");
         assertThat(devices.off).containsOnly("bmc");
     }
@@ -132,7 +133,8 @@ class PowerOrdersTest {
     @Test
     void ordersForOthersAndOrdersReadAgainAreIgnored() throws Exception {
         orders.see(new FenceNode("a", FIRST, "", 5, "c", FIRST, LAST_OFFSET, List.of("pdu"), CutPurpose.FAILURE));
-        orders.see(new FenceNode("a", FIRST, "", 6, "b", new Incarnation(1, 2), LAST_OFFSET, List.of("pdu"), CutPurpose.FAILURE));
+        orders.see(new FenceNode(
+                "a", FIRST, "", 6, "b", new Incarnation(1, 2), LAST_OFFSET, List.of("pdu"), CutPurpose.FAILURE));
         orders.see(cut(7, "bmc"));
         orders.see(cut(7, "bmc"));
         assertThat(report().order()).isEqualTo(7);
@@ -145,7 +147,8 @@ class PowerOrdersTest {
 
     @Test
     void onlyATestCutsANodeThatBeatsByAnUntestedLevel() throws Exception {
-        host.untested("a", new FenceLevel("bmc", "fence_ipmilan", Map.of("ip", "other"), Map.of(), List.of(), BMC.timeout()));
+        host.untested(
+                "a", new FenceLevel("bmc", "fence_ipmilan", Map.of("ip", "other"), Map.of(), List.of(), BMC.timeout()));
         orders.see(cut(7, "bmc"));
         assertThat(report().detail()).isEqualTo("this node knows no such tested level");
 
@@ -204,6 +207,7 @@ class PowerOrdersTest {
     }
 
     private static FenceNode cut(long number, String... levels) {
-        return new FenceNode("a", FIRST, "silent", number, "b", FIRST, LAST_OFFSET, List.of(levels), CutPurpose.FAILURE);
+        return new FenceNode(
+                "a", FIRST, "silent", number, "b", FIRST, LAST_OFFSET, List.of(levels), CutPurpose.FAILURE);
     }
 }

@@ -47,7 +47,8 @@ class RealAgentsTest {
     private final List<Process> servers = new ArrayList<>();
 
     /** Each secret is its own name. */
-    private final AgentDevices devices = new AgentDevices(new AgentShelf(PROGRAMS), name -> name, Path.of("/nonexistent"));
+    private final AgentDevices devices =
+            new AgentDevices(new AgentShelf(PROGRAMS), name -> name, Path.of("/nonexistent"));
 
     @AfterEach
     void stopServers() throws InterruptedException {
@@ -72,8 +73,11 @@ class RealAgentsTest {
         assertThat(switching(bmc).restore().done()).isTrue();
         assertThat(folder.resolve("power")).hasContent("1");
 
-        FenceLevel wrong = new FenceLevel("bmc", "fence_ipmilan", options, Map.of("password", "falsch"), List.of(), LIMIT);
-        assertThat(cut(wrong).detail()).startsWith("bmc: fence_ipmilan: Unable to obtain").doesNotContain("falsch");
+        FenceLevel wrong =
+                new FenceLevel("bmc", "fence_ipmilan", options, Map.of("password", "falsch"), List.of(), LIMIT);
+        assertThat(cut(wrong).detail())
+                .startsWith("bmc: fence_ipmilan: Unable to obtain")
+                .doesNotContain("falsch");
     }
 
     @Test
@@ -102,9 +106,7 @@ class RealAgentsTest {
     private String startBmc() throws IOException, InterruptedException {
         int port = freePort();
         Files.writeString(folder.resolve("power"), "1\n");
-        Path chassis = Files.writeString(
-                folder.resolve("chassis"),
-                """
+        Path chassis = Files.writeString(folder.resolve("chassis"), """
                 #!/bin/sh
                 case "$*" in
                   "set power "*) echo "$3" > power ;;
@@ -112,9 +114,7 @@ class RealAgentsTest {
                 esac
                 """);
         Files.setPosixFilePermissions(chassis, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(
-                folder.resolve("lan.conf"),
-                """
+        Files.writeString(folder.resolve("lan.conf"), """
                 name "bmc"
                 set_working_mc 0x20
                   startlan 1
@@ -125,11 +125,8 @@ class RealAgentsTest {
                   endlan
                   chassis_control "./chassis"
                   user 2 true "holdfast" "sesam" admin 10 none md2 md5 straight
-                """
-                        .formatted(port, GUID));
-        Files.writeString(
-                folder.resolve("emu.conf"),
-                """
+                """.formatted(port, GUID));
+        Files.writeString(folder.resolve("emu.conf"), """
                 mc_setbmc 0x20
                 mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02 persist_sdr
                 mc_enable 0x20
@@ -142,19 +139,35 @@ class RealAgentsTest {
         List<String> lines = new ArrayList<>(List.of("rwcommunity sesam 127.0.0.1"));
         List.of(4, 5, 12).forEach(outlet -> lines.add("override -rw " + OUTLETS + outlet + " integer 1"));
         Files.write(folder.resolve("pdu.conf"), lines);
-        return serve(port, "snmpd", "-f", "-C", "-c", "pdu.conf", "-Le", "-I", "override,vacm_conf", "udp:127.0.0.1:" + port);
+        return serve(
+                port,
+                "snmpd",
+                "-f",
+                "-C",
+                "-c",
+                "pdu.conf",
+                "-Le",
+                "-I",
+                "override,vacm_conf",
+                "udp:127.0.0.1:" + port);
     }
 
     /** Returns once it listens. */
     private String serve(int port, String program, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(PROGRAMS.program(program).orElseThrow().toString()));
+        List<String> command =
+                new ArrayList<>(List.of(PROGRAMS.program(program).orElseThrow().toString()));
         command.addAll(List.of(arguments));
         Path log = folder.resolve(program + ".log");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        builder.environment().putAll(Map.of("MIBS", "", "SNMP_PERSISTENT_DIR", folder.resolve("state").toString()));
+        builder.environment()
+                .putAll(Map.of(
+                        "MIBS",
+                        "",
+                        "SNMP_PERSISTENT_DIR",
+                        folder.resolve("state").toString()));
         Process server = builder.start();
         servers.add(server);
         while (!Files.readString(Path.of("/proc/net/udp")).contains(":%04X 00000000:0000".formatted(port))) {

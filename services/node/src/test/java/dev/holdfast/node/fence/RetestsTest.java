@@ -51,28 +51,35 @@ class RetestsTest {
     void aRestartAsksWithTheSameId() {
         retests.look(DUE);
         new Retests(host).look(DUE.plusMinutes(1));
-        assertThat(host.commands.getLast().id()).isEqualTo(host.commands.getFirst().id());
+        assertThat(host.commands.getLast().id())
+                .isEqualTo(host.commands.getFirst().id());
         assertThat(host.commands).hasSize(2);
     }
 
     @Test
     void onlyALevelThatARealTestProvedAndThatIsStillTrustedIsTested() {
-        host.change("b", fencing -> fencing.withLevel(
-                        "bmc", level -> level.withProof(LevelProof.OWN_BMC, "", false).withTests(null, null))
-                .withLevel("pdu", level -> level.withProof(LevelProof.NONE, "", true)));
+        host.change(
+                "b",
+                fencing -> fencing.withLevel(
+                                "bmc",
+                                level -> level.withProof(LevelProof.OWN_BMC, "", false)
+                                        .withTests(null, null))
+                        .withLevel("pdu", level -> level.withProof(LevelProof.NONE, "", true)));
         retests.look(DUE);
         assertThat(host.commands).isEmpty();
     }
 
     @Test
     void nothingIsAskedWhileAnotherNodeIsTested() {
-        FenceTest test = new FenceTest("id", "bmc", DUE.toInstant(), FakeHost.FIRST, FenceTestStage.MOVING, Duration.ZERO, null);
+        FenceTest test =
+                new FenceTest("id", "bmc", DUE.toInstant(), FakeHost.FIRST, FenceTestStage.MOVING, Duration.ZERO, null);
         host.change("a", fencing -> fencing.withTest(test));
         retests.look(DUE);
         assertThat(host.commands).isEmpty();
     }
 
     private void begun(String name) {
-        host.change("b", fencing -> fencing.withLevel(name, level -> level.withTests(level.testedAt(), DUE.toInstant())));
+        host.change(
+                "b", fencing -> fencing.withLevel(name, level -> level.withTests(level.testedAt(), DUE.toInstant())));
     }
 }

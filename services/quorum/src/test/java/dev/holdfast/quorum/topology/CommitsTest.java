@@ -10,10 +10,10 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.Codecs;
-import dev.holdfast.encoding.journal.EntityCodec;
 import dev.holdfast.encoding.input.Consumed;
 import dev.holdfast.encoding.input.InputReader;
 import dev.holdfast.encoding.journal.CheckpointPlan;
+import dev.holdfast.encoding.journal.EntityCodec;
 import dev.holdfast.encoding.journal.JournalHead;
 import dev.holdfast.encoding.journal.JournalLines;
 import dev.holdfast.schemas.Topic;
@@ -74,7 +74,8 @@ class CommitsTest {
         commits.after(garbage());
         assertThat(context.committed()).isFalse();
         assertThat(context.scheduledPunctuators()).hasSize(1);
-        MockProcessorContext.CapturedPunctuator due = context.scheduledPunctuators().getFirst();
+        MockProcessorContext.CapturedPunctuator due =
+                context.scheduledPunctuators().getFirst();
         assertThat(due.getInterval()).isEqualTo(Commits.SOON);
 
         due.getPunctuator().punctuate(Commits.SOON.toMillis());
@@ -92,13 +93,22 @@ class CommitsTest {
         commits.after(heartbeatOf("b"));
 
         assertThat(context.committed()).isTrue();
-        assertThat(context.scheduledPunctuators()).singleElement().matches(MockProcessorContext.CapturedPunctuator::cancelled);
+        assertThat(context.scheduledPunctuators())
+                .singleElement()
+                .matches(MockProcessorContext.CapturedPunctuator::cancelled);
     }
 
     private Step settings() {
         ClusterSettings settings = new ClusterSettings(
-                1, "cluster", "log", List.of("a", "b", "c"), Timing.FAST, ClusterSettings.COLD_START_WAIT,
-                ClusterSettings.SUSPECT_ROUNDS, "who", "why");
+                1,
+                "cluster",
+                "log",
+                List.of("a", "b", "c"),
+                Timing.FAST,
+                ClusterSettings.COLD_START_WAIT,
+                ClusterSettings.SUSPECT_ROUNDS,
+                "who",
+                "why");
         Topic topic = TopicCatalogue.CLUSTER_SETTINGS;
         return decided(topic, settingsRecords++, "cluster", CODECS.of(topic).encode(settings));
     }
@@ -113,21 +123,48 @@ class CommitsTest {
 
     private Step heartbeatOf(String node) {
         Heartbeat beat = new Heartbeat(
-                node, "log", new Incarnation(1, 1), "boot", beats + 1, Map.of(), 0, -1, Duration.ofMillis(beats + 1),
-                Timing.FAST.lease(), Timing.FAST.wd(), "process", 1, Map.of(), null, null);
+                node,
+                "log",
+                new Incarnation(1, 1),
+                "boot",
+                beats + 1,
+                Map.of(),
+                0,
+                -1,
+                Duration.ofMillis(beats + 1),
+                Timing.FAST.lease(),
+                Timing.FAST.wd(),
+                "process",
+                1,
+                Map.of(),
+                null,
+                null);
         Topic topic = TopicCatalogue.NODE_HEARTBEATS;
         return decided(topic, beats++, node, CODECS.of(topic).encode(beat));
     }
 
     private Step decided(Topic topic, long offset, String key, byte[] value) {
         Consumed record = new Consumed(
-                new Position(topic.name(), offset), Instant.EPOCH, key.getBytes(StandardCharsets.UTF_8), value, Map.of());
+                new Position(topic.name(), offset),
+                Instant.EPOCH,
+                key.getBytes(StandardCharsets.UTF_8),
+                value,
+                Map.of());
         Step step = Step.begin(
-                state, record, new InputReader(CODECS).read(record), new JournalLines(head, CheckpointPlan.HOURLY, Instant.EPOCH));
+                state,
+                record,
+                new InputReader(CODECS).read(record),
+                new JournalLines(head, CheckpointPlan.HOURLY, Instant.EPOCH));
         DecisionMaker.STAGES.forEach(stage -> stage.run(step.turn()));
         state = step.turn().state();
-        step.journal().write(
-                record, "", step.turn().decisions(), state, CODECS.of(TopicCatalogue.AUDIT_JOURNAL), new EntityCodec(CODECS));
+        step.journal()
+                .write(
+                        record,
+                        "",
+                        step.turn().decisions(),
+                        state,
+                        CODECS.of(TopicCatalogue.AUDIT_JOURNAL),
+                        new EntityCodec(CODECS));
         head = step.journal().head();
         return step;
     }

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class PowerOrdersTest {
 
     private static final String GUID = "a123456789abcdef0011223344556677";
-    private static final FenceLevel BMC =
-            new FenceLevel("bmc", "fence_ipmilan", Map.of("ip", "10.77.9.11"), Map.of(), List.of(), Duration.ofSeconds(1));
+    private static final FenceLevel BMC = new FenceLevel(
+            "bmc", "fence_ipmilan", Map.of("ip", "10.77.9.11"), Map.of(), List.of(), Duration.ofSeconds(1));
 
     @Test
     void ordersStandOnFenceCommandsAndTheViewFollowsThem() {
@@ -40,13 +40,18 @@ class PowerOrdersTest {
 
             cluster.crash("a");
             cluster.beatFor(Duration.ofSeconds(3));
-            FenceNode cut = cluster.bodies(TopicCatalogue.FENCE_COMMANDS, FenceNode.class).getFirst();
-            cluster.send(TopicCatalogue.FENCE_REPORTS, "a",
-                    new FenceReport("a", cut.incarnation(), true, cut.by(), "", cut.order(), "bmc", Duration.ofMillis(700)));
+            FenceNode cut = cluster.bodies(TopicCatalogue.FENCE_COMMANDS, FenceNode.class)
+                    .getFirst();
+            cluster.send(
+                    TopicCatalogue.FENCE_REPORTS,
+                    "a",
+                    new FenceReport(
+                            "a", cut.incarnation(), true, cut.by(), "", cut.order(), "bmc", Duration.ofMillis(700)));
             cluster.beatFor(Duration.ofSeconds(4));
 
             assertThat(cluster.events()).containsSubsequence("FenceNode", "PowerReadOff", "NodeFenced", "PowerOnNode");
-            assertThat(cluster.bodies(TopicCatalogue.FENCE_COMMANDS, PowerOnNode.class)).hasSize(1);
+            assertThat(cluster.bodies(TopicCatalogue.FENCE_COMMANDS, PowerOnNode.class))
+                    .hasSize(1);
             assertThat(viewOfA(cluster)).isEqualTo(cluster.folded().node("a").fencing());
         }
     }
@@ -57,12 +62,17 @@ class PowerOrdersTest {
             start(cluster);
             cluster.send(TopicCatalogue.FENCE_REPORTS, "a", check("a", Power.UNKNOWN));
             cluster.send(TopicCatalogue.FENCE_REPORTS, "a", check("b", Power.ON));
-            cluster.send(TopicCatalogue.OPERATOR_COMMANDS, "a",
+            cluster.send(
+                    TopicCatalogue.OPERATOR_COMMANDS,
+                    "a",
                     new OperatorCommand("1", "ann", "", PlayedCluster.NOW, new OperatorCommand.CutPower("a", false)));
             for (int order = 0; order < 4; order++) {
                 FenceNode cut = cluster.last(FenceNode.class);
-                cluster.send(TopicCatalogue.FENCE_REPORTS, "a",
-                        new FenceReport("a", cut.incarnation(), false, cut.by(), "no answer", cut.order(), "", Duration.ZERO));
+                cluster.send(
+                        TopicCatalogue.FENCE_REPORTS,
+                        "a",
+                        new FenceReport(
+                                "a", cut.incarnation(), false, cut.by(), "no answer", cut.order(), "", Duration.ZERO));
             }
             assertThat(viewOfA(cluster).off()).isNotNull();
 
@@ -74,18 +84,38 @@ class PowerOrdersTest {
 
     private static void start(PlayedCluster cluster) {
         FencingSettings fencing = new FencingSettings(null, Duration.ofSeconds(1), null, Map.of("a", List.of(BMC)));
-        cluster.send(TopicCatalogue.CLUSTER_SETTINGS, "cluster", new ClusterSettings(
-                1, "cluster-1", PlayedCluster.LOG_ID, List.of("a", "b", "c"), List.of(), Timing.FAST, ClusterSettings.COLD_START_WAIT,
-                ClusterSettings.SUSPECT_ROUNDS, Map.of(), "test", "test", Map.of(), fencing, null));
+        cluster.send(
+                TopicCatalogue.CLUSTER_SETTINGS,
+                "cluster",
+                new ClusterSettings(
+                        1,
+                        "cluster-1",
+                        PlayedCluster.LOG_ID,
+                        List.of("a", "b", "c"),
+                        List.of(),
+                        Timing.FAST,
+                        ClusterSettings.COLD_START_WAIT,
+                        ClusterSettings.SUSPECT_ROUNDS,
+                        Map.of(),
+                        "test",
+                        "test",
+                        Map.of(),
+                        fencing,
+                        null));
         cluster.beatFor(Duration.ofSeconds(2));
     }
 
     private static NodeFencing viewOfA(PlayedCluster cluster) {
         List<NodeState> views = cluster.bodies(TopicCatalogue.CLUSTER_STATE, NodeState.class);
-        return views.reversed().stream().filter(node -> node.name().equals("a")).findFirst().orElseThrow().fencing();
+        return views.reversed().stream()
+                .filter(node -> node.name().equals("a"))
+                .findFirst()
+                .orElseThrow()
+                .fencing();
     }
 
     private static FenceCheck check(String by, Power power) {
-        return new FenceCheck("a", "bmc", by, BMC.digest(), power, GUID, Duration.ofMillis(200), "", PlayedCluster.NOW, null);
+        return new FenceCheck(
+                "a", "bmc", by, BMC.digest(), power, GUID, Duration.ofMillis(200), "", PlayedCluster.NOW, null);
     }
 }

@@ -63,7 +63,9 @@ public final class AgentDevices implements FenceDevices {
             return action == Action.OFF ? Power.OFF : Power.ON;
         }
         String said = ended.output().toLowerCase(Locale.ROOT);
-        return action == Action.STATUS && ended.exitedWith(STATUS_OFF) && (said.isBlank() || said.contains("status: off"))
+        return action == Action.STATUS
+                        && ended.exitedWith(STATUS_OFF)
+                        && (said.isBlank() || said.contains("status: off"))
                 ? Power.OFF
                 : Power.UNKNOWN;
     }
@@ -81,7 +83,8 @@ public final class AgentDevices implements FenceDevices {
             return level.agent() + " needs " + String.join(", ", missing) + ": install it";
         }
         String said = AgentWords.lastLine(ended.output(), values.values());
-        return level.agent() + (said.isEmpty() ? " ended with code " + ended.exit().getAsInt() : ": " + said);
+        return level.agent()
+                + (said.isEmpty() ? " ended with code " + ended.exit().getAsInt() : ": " + said);
     }
 
     @Override

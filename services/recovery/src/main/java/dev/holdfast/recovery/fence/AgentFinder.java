@@ -35,8 +35,10 @@ public record AgentFinder(List<Path> folders) {
     /** Looks on the PATH of this process, then in /usr/sbin. */
     public static AgentFinder here() {
         String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin";
-        return new AgentFinder(
-                Stream.of(path.split(":")).map(Path::of).filter(Path::isAbsolute).toList());
+        return new AgentFinder(Stream.of(path.split(":"))
+                .map(Path::of)
+                .filter(Path::isAbsolute)
+                .toList());
     }
 
     /** Whether an agent may have this name. No other program is ever run as one. */

@@ -79,13 +79,17 @@ public final class AgentInput {
         Map<String, String> options = new TreeMap<>();
         level.options().forEach((option, value) -> options.put(metadata.currentName(option), value));
         secrets.forEach((option, value) -> options.put(metadata.currentName(option), value));
-        options.entrySet().removeIf(option -> isOffAnyway(metadata.parameters().get(option.getKey()), option.getValue()));
+        options.entrySet()
+                .removeIf(option -> isOffAnyway(metadata.parameters().get(option.getKey()), option.getValue()));
         return options;
     }
 
     /** Agents mostly ask whether a flag is given: with ssl_insecure=0, fence_redfish checks no certificate. */
     private static boolean isOffAnyway(AgentMetadata.Parameter parameter, String value) {
-        return parameter != null && "boolean".equals(parameter.type()) && isFalse(value) && isFalse(parameter.byDefault());
+        return parameter != null
+                && "boolean".equals(parameter.type())
+                && isFalse(value)
+                && isFalse(parameter.byDefault());
     }
 
     static boolean isFalse(String value) {

@@ -36,8 +36,7 @@ public record AgentRun(
      * Leads the group. Its standard input brings the agent's input up to an empty line, and then stays open: its end
      * is the signal to kill. Half an input starts nothing: plug=12 could arrive as plug=1.
      */
-    private static final String LEADER =
-            """
+    private static final String LEADER = """
             seconds=$1; shift; input=
             while :; do
               IFS= read -r line || exit 1
@@ -104,8 +103,9 @@ public record AgentRun(
         String seconds = String.valueOf(limit.plus(OWN_END).toMillis() / 1000.0);
         List<String> all = new ArrayList<>(List.of("setsid", "/bin/sh", "-c", LEADER, "fence-agent", seconds));
         all.addAll(command);
-        ProcessBuilder builder =
-                new ProcessBuilder(all).redirectError(ProcessBuilder.Redirect.DISCARD).redirectErrorStream(withErrors);
+        ProcessBuilder builder = new ProcessBuilder(all)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectErrorStream(withErrors);
         builder.environment().putAll(Map.of("PYTHONUTF8", "1", "PYTHONWARNINGS", "ignore"));
         builder.environment().putAll(environment);
         return builder;

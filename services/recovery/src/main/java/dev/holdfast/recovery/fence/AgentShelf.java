@@ -47,7 +47,8 @@ public final class AgentShelf {
     /** The options whose default names a program that is not here. */
     List<String> absent(Agent agent) {
         return agent.metadata().parameters().values().stream()
-                .filter(option -> option.name().endsWith("_path") && option.byDefault().contains("bin/"))
+                .filter(option ->
+                        option.name().endsWith("_path") && option.byDefault().contains("bin/"))
                 .filter(option -> finder.program(option.byDefault()).isEmpty())
                 .map(AgentMetadata.Parameter::name)
                 .toList();

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** Asks a BMC for the GUID of its machine, with {@code ipmitool mc guid} (F10). */
 final class BmcGuid {
 
-    private static final Pattern GUID = Pattern.compile("(?m)^System GUID *: *(\\p{XDigit}{8}(-?\\p{XDigit}{4}){6})\\s*$");
+    private static final Pattern GUID =
+            Pattern.compile("(?m)^System GUID *: *(\\p{XDigit}{8}(-?\\p{XDigit}{4}){6})\\s*$");
 
     /** What boards say whose maker gave them no GUID. The last is the example in AMI's firmware, in both byte orders. */
     private static final Pattern PLACEHOLDER =
@@ -21,7 +22,20 @@ final class BmcGuid {
 
     /** The flags that fence_ipmilan gives ipmitool for its options. */
     private static final Map<String, String> FLAGS = Map.of(
-            "ip", "-H", "ipport", "-p", "username", "-U", "auth", "-A", "cipher", "-C", "privlvl", "-L", "target", "-t");
+            "ip",
+            "-H",
+            "ipport",
+            "-p",
+            "username",
+            "-U",
+            "auth",
+            "-A",
+            "cipher",
+            "-C",
+            "privlvl",
+            "-L",
+            "target",
+            "-t");
 
     private BmcGuid() {}
 

@@ -50,7 +50,8 @@ public record InstalledAgent(List<String> absent, String xml) {
         return absent.stream()
                 .filter(option -> metadata.knows(option) && !options.containsKey(option))
                 .filter(option -> !SELDOM_CALLED.contains(option))
-                .filter(option -> !"ssh_path".equals(option) || !metadata.knows("telnet_path") || options.containsKey("ssh"))
+                .filter(option ->
+                        !"ssh_path".equals(option) || !metadata.knows("telnet_path") || options.containsKey("ssh"))
                 .map(option -> metadata.parameters().get(option).byDefault())
                 .toList();
     }

@@ -21,7 +21,8 @@ final class AgentOptions {
     private static final Set<String> FLAGS = Set.of("1", "yes", "on", "true", "0", "no", "off", "false");
 
     /** Beyond the options that the settings refuse for every agent. An SNMP community that may write is a password. */
-    private static final Pattern SECRET = Pattern.compile("community|.*(password|passwd|secret|secret_key|token|api_?key)");
+    private static final Pattern SECRET =
+            Pattern.compile("community|.*(password|passwd|secret|secret_key|token|api_?key)");
 
     private final FenceLevel level;
     private final AgentMetadata metadata;
@@ -68,16 +69,21 @@ final class AgentOptions {
                     .map(name -> "; did you mean " + name + "?" + (PLUG.equals(name) ? " Use 'outlets' for it" : ""))
                     .orElse(". List its options with: " + level.agent() + " -o metadata");
             refuse(field, null, level.agent() + " has no such option" + meant);
-        } else if (field.startsWith("options.") && isSecret(metadata.parameters().get(option))) {
-            refuse(field, null, "a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {"
-                    + option + ": NAME}");
+        } else if (field.startsWith("options.")
+                && isSecret(metadata.parameters().get(option))) {
+            refuse(
+                    field,
+                    null,
+                    "a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {" + option
+                            + ": NAME}");
         } else if (!given.add(metadata.currentName(option))) {
             refuse(field, null, "sets " + metadata.currentName(option) + " a second time: keep one of them");
         }
     }
 
     private static boolean isSecret(AgentMetadata.Parameter parameter) {
-        return "string".equals(parameter.type()) && SECRET.matcher(parameter.name()).matches();
+        return "string".equals(parameter.type())
+                && SECRET.matcher(parameter.name()).matches();
     }
 
     private Optional<String> nearest(String option) {
@@ -87,15 +93,19 @@ final class AgentOptions {
     private void value(String option, String value) {
         AgentInput.refusal(option, value).ifPresent(why -> refuse("options." + option, null, why));
         AgentMetadata.Parameter parameter = metadata.parameters().get(option);
-        String rule = parameter == null ? null : switch (parameter.type()) {
-            case "select" -> parameter.choices().stream().anyMatch(value::equalsIgnoreCase)
-                    ? null
-                    : "must be one of " + String.join(", ", parameter.choices());
-            case "boolean" -> FLAGS.contains(value.toLowerCase(Locale.ROOT)) ? null : "must be true or false";
-            case "integer" -> value.matches("\\d{1,9}") ? null : "must be a whole number";
-            case "second" -> value.matches("\\d{1,9}(\\.\\d{1,9})?") ? null : "must be a number of seconds, without a unit";
-            default -> null;
-        };
+        String rule = parameter == null
+                ? null
+                : switch (parameter.type()) {
+                    case "select" ->
+                        parameter.choices().stream().anyMatch(value::equalsIgnoreCase)
+                                ? null
+                                : "must be one of " + String.join(", ", parameter.choices());
+                    case "boolean" -> FLAGS.contains(value.toLowerCase(Locale.ROOT)) ? null : "must be true or false";
+                    case "integer" -> value.matches("\\d{1,9}") ? null : "must be a whole number";
+                    case "second" ->
+                        value.matches("\\d{1,9}(\\.\\d{1,9})?") ? null : "must be a number of seconds, without a unit";
+                    default -> null;
+                };
         if (rule != null) {
             refuse("options." + option, value, rule);
         }
@@ -104,11 +114,15 @@ final class AgentOptions {
     /** An agent that can take the address as its plug calls the address optional. */
     private void required() {
         Set<String> given = Stream.concat(level.options().keySet().stream(), level.secrets().keySet().stream())
-                .map(option -> metadata.knows(option) ? metadata.currentName(option) : nearest(option).orElse(option))
+                .map(option -> metadata.knows(option)
+                        ? metadata.currentName(option)
+                        : nearest(option).orElse(option))
                 .collect(Collectors.toSet());
         for (AgentMetadata.Parameter parameter : metadata.parameters().values()) {
             String name = parameter.name();
-            boolean isNeeded = parameter.required() && !parameter.deprecated() && parameter.byDefault().isEmpty()
+            boolean isNeeded = parameter.required()
+                            && !parameter.deprecated()
+                            && parameter.byDefault().isEmpty()
                     || "ip".equals(name) && metadata.knows("port_as_ip");
             if (!isNeeded || given.contains(name) || "action".equals(name)) {
                 continue;
@@ -116,7 +130,10 @@ final class AgentOptions {
             if (!PLUG.equals(name)) {
                 refuse("options." + name, null, "is missing: " + level.agent() + " needs it");
             } else if (level.outlets().isEmpty()) {
-                refuse("outlets", null, "is missing: " + level.agent() + " needs the outlets, or the name of the virtual machine");
+                refuse(
+                        "outlets",
+                        null,
+                        "is missing: " + level.agent() + " needs the outlets, or the name of the virtual machine");
             }
         }
     }

@@ -28,7 +28,10 @@ final class FencingFields {
         Map<String, List<FenceLevel>> nodes = new LinkedHashMap<>();
         file.section(field).ifPresent(section -> {
             for (String written : section.names()) {
-                String node = known.stream().filter(written::equalsIgnoreCase).findFirst().orElse(written);
+                String node = known.stream()
+                        .filter(written::equalsIgnoreCase)
+                        .findFirst()
+                        .orElse(written);
                 if (nodes.put(node, levels(section, written)) != null) {
                     section.refuse(written, null, "is given twice: keep one of them");
                 }
@@ -56,7 +59,9 @@ final class FencingFields {
         if (nodes.lacks(node)) {
             return List.of();
         }
-        List<YamlSection> sections = nodes.isList(node) ? nodes.sections(node) : nodes.section(node).stream().toList();
+        List<YamlSection> sections = nodes.isList(node)
+                ? nodes.sections(node)
+                : nodes.section(node).stream().toList();
         return sections.stream().map(FencingFields::level).toList();
     }
 
@@ -94,7 +99,9 @@ final class FencingFields {
         if (level.lacks(field)) {
             return List.of();
         }
-        List<String> outlets = level.isList(field) ? level.texts(field) : List.of(level.text(field, "").split(","));
+        List<String> outlets = level.isList(field)
+                ? level.texts(field)
+                : List.of(level.text(field, "").split(","));
         return outlets.stream().map(String::strip).toList();
     }
 

@@ -100,7 +100,9 @@ public final class FencingFile {
     }
 
     private static String text(Problem problem) {
-        String place = new Problem(problem.file(), problem.line(), problem.field(), problem.value(), "").toString().stripTrailing();
+        String place = new Problem(problem.file(), problem.line(), problem.field(), problem.value(), "")
+                .toString()
+                .stripTrailing();
         return place + (place.endsWith(":") ? " " : ": ") + problem.rule();
     }
 }

@@ -58,7 +58,8 @@ class AgentRunTest {
     void everythingArrivesOnStandardInputAndNothingAsAnArgument() throws Exception {
         FenceLevel level = ScriptAgent.level(
                 Map.of("ipaddr", "10.77.9.11", "power_timeout", "9", "ssl", "0", "ssl_insecure", "false"), AMPLE);
-        agent.install("cat /proc/$$/cmdline /proc/$PPID/cmdline /proc/$$/environ > visible").ask(level, Action.OFF, "12");
+        agent.install("cat /proc/$$/cmdline /proc/$PPID/cmdline /proc/$$/environ > visible")
+                .ask(level, Action.OFF, "12");
 
         assertThat(Files.readAllLines(folder.resolve("input")))
                 .containsExactly(
@@ -69,14 +70,21 @@ class AgentRunTest {
                         "power_timeout=9",
                         "power_wait=0",
                         "ssl=0");
-        assertThat(Files.readString(folder.resolve("visible"))).contains("fence_script").doesNotContain("sesam");
+        assertThat(Files.readString(folder.resolve("visible")))
+                .contains("fence_script")
+                .doesNotContain("sesam");
     }
 
     @Test
     void noAgentRunsWithAnOptionThatCanLieOrRunAProgram() throws Exception {
         AgentDevices devices = agent.install("exit 0");
         for (String line : List.of(
-                "method=cycle", "action=reboot", "missing-as-off=1", "password_script=id", "plug=1,2", "ip=x\naction=on")) {
+                "method=cycle",
+                "action=reboot",
+                "missing-as-off=1",
+                "password_script=id",
+                "plug=1,2",
+                "ip=x\naction=on")) {
             String[] option = line.split("=", 2);
             FenceLevel level = ScriptAgent.level(Map.of(option[0], option[1]), AMPLE);
             assertThat(devices.ask(level, Action.OFF, "").power()).as(line).isEqualTo(Power.UNKNOWN);
@@ -86,9 +94,12 @@ class AgentRunTest {
 
     @Test
     void aPasswordThatTheAgentPrintsIsMaskedAlsoWhenQuoted() throws Exception {
-        assertThat(ask("printf '%s\\n' \"2026-01-02 03:04:05,678 ERROR: Failed: $(grep password input)\" >&2; exit 1", Action.OFF))
+        assertThat(ask(
+                        "printf '%s\\n' \"2026-01-02 03:04:05,678 ERROR: Failed: $(grep password input)\" >&2; exit 1",
+                        Action.OFF))
                 .isEqualTo(AgentAnswer.failed("fence_script: password=***"));
-        assertThat(ask("grep password input | sed \"s/'/'x'/\"; echo \"Please use '-h' for usage\"; exit 1", Action.OFF).detail())
+        assertThat(ask("grep password input | sed \"s/'/'x'/\"; echo \"Please use '-h' for usage\"; exit 1", Action.OFF)
+                        .detail())
                 .startsWith("fence_script: password=")
                 .doesNotContain("sesam", "dich");
     }
@@ -96,11 +107,18 @@ class AgentRunTest {
     @Test
     void tenMegabytesOfOutputHoldNothingUpAndAreNotKept() throws Exception {
         AgentRun.Ended ended = new AgentRun(
-                        List.of("sh", "-c", "yes 0123456789 | head -c 10000000; exit 1"), List.of(), Map.of(), true, AMPLE)
+                        List.of("sh", "-c", "yes 0123456789 | head -c 10000000; exit 1"),
+                        List.of(),
+                        Map.of(),
+                        true,
+                        AMPLE)
                 .run();
         assertThat(ended.exitedWith(1)).isTrue();
-        assertThat(ended.output()).hasSizeBetween(AgentRun.MOST_OUTPUT - 11, AgentRun.MOST_OUTPUT).endsWith("89\n");
-        assertThat(ask("printf %9000s x | tr ' ' x; exit 1", Action.OFF).detail()).hasSizeLessThan(250);
+        assertThat(ended.output())
+                .hasSizeBetween(AgentRun.MOST_OUTPUT - 11, AgentRun.MOST_OUTPUT)
+                .endsWith("89\n");
+        assertThat(ask("printf %9000s x | tr ' ' x; exit 1", Action.OFF).detail())
+                .hasSizeLessThan(250);
     }
 
     @Test

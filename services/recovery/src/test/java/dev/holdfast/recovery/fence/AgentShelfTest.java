@@ -25,7 +25,8 @@ class AgentShelfTest {
         assertThat(metadata.currentName("ipaddr")).isEqualTo("ip");
         assertThat(metadata.parameters().get("ip").required()).isTrue();
         assertThat(metadata.parameters().get("method"))
-                .isEqualTo(new AgentMetadata.Parameter("method", false, "select", List.of("onoff", "cycle"), "onoff", "", false));
+                .isEqualTo(new AgentMetadata.Parameter(
+                        "method", false, "select", List.of("onoff", "cycle"), "onoff", "", false));
     }
 
     @Test
@@ -42,11 +43,14 @@ class AgentShelfTest {
         String tool = folder.resolve("bin/ipmitool").toString();
         String paths = "<parameter name='ipmitool_path'><content default='%s'/></parameter>"
                 + "<parameter name='sudo_path'><content default='%<s-sudo'/></parameter></parameters>";
-        AgentDevices devices = agent.install(ScriptAgent.METADATA.replace("</parameters>", paths.formatted(tool)), "exit 1");
+        AgentDevices devices =
+                agent.install(ScriptAgent.METADATA.replace("</parameters>", paths.formatted(tool)), "exit 1");
 
-        assertThat(InstalledAgent.parse(agent.shelf().installed("fence_script").text()).missingTools(Map.of()))
+        assertThat(InstalledAgent.parse(agent.shelf().installed("fence_script").text())
+                        .missingTools(Map.of()))
                 .containsExactly(tool);
-        assertThat(devices.ask(ScriptAgent.level(Map.of(), Duration.ofMinutes(1)), Action.STATUS, "").detail())
+        assertThat(devices.ask(ScriptAgent.level(Map.of(), Duration.ofMinutes(1)), Action.STATUS, "")
+                        .detail())
                 .isEqualTo("fence_script needs " + tool + ": install it");
     }
 
@@ -69,7 +73,8 @@ class AgentShelfTest {
         assertThatThrownBy(() -> shelf.installed("fence_ipmilan"))
                 .hasMessage("fence_ipmilan is not installed: apt install fence-agents");
         for (String name : List.of("true", "fence_x/../true", "fence_virtd")) {
-            assertThatThrownBy(() -> shelf.installed(name)).hasMessageStartingWith("that is not the name of a fence agent");
+            assertThatThrownBy(() -> shelf.installed(name))
+                    .hasMessageStartingWith("that is not the name of a fence agent");
         }
     }
 
@@ -77,7 +82,9 @@ class AgentShelfTest {
     void aGuidThatManyBoardsHaveNamesNoMachine() {
         assertThat(BmcGuid.parse("System GUID   : A1234567-89ab-cdef-a123-456789abcdef\nGUID Encoding : IPMI\n"))
                 .contains("a123456789abcdefa123456789abcdef");
-        assertThat(BmcGuid.parse("System GUID  : 00000000-0000-0000-0000-000000000000\n")).isEmpty();
-        assertThat(BmcGuid.parse("System GUID  : 03000200-0400-0500-0006-000700080009\n")).isEmpty();
+        assertThat(BmcGuid.parse("System GUID  : 00000000-0000-0000-0000-000000000000\n"))
+                .isEmpty();
+        assertThat(BmcGuid.parse("System GUID  : 03000200-0400-0500-0006-000700080009\n"))
+                .isEmpty();
     }
 }

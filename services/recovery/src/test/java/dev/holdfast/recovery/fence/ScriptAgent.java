@@ -14,8 +14,7 @@ record ScriptAgent(Path folder) {
 
     static final String PASSWORD = "ā'sesam\\öffne $dich";
 
-    static final String METADATA =
-            """
+    static final String METADATA = """
             <?xml version="1.0" ?>
             <resource-agent name="fence_script"><parameters>
               <parameter name="ip" required="1" obsoletes="ipaddr"><content type="string"/></parameter>

@@ -26,8 +26,7 @@ class FencingFileTest {
 
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final Path EXAMPLE = Path.of("../..", FencingFile.EXAMPLE);
-    private static final String PLAIN =
-            """
+    private static final String PLAIN = """
             powerOnAfter: 1m
             nodes:
               a:
@@ -47,18 +46,27 @@ class FencingFileTest {
         assertThat(settings.nodes().values().stream().flatMap(List::stream))
                 .extracting(FenceLevel::agent)
                 .containsExactly("fence_ipmilan", "fence_apc_snmp", "fence_redfish", "fence_pve", "fence_virsh");
-        assertThat(settings.levelsOf("a").getFirst().options()).containsEntry("lanplus", "1").containsEntry("cipher", "17");
+        assertThat(settings.levelsOf("a").getFirst().options())
+                .containsEntry("lanplus", "1")
+                .containsEntry("cipher", "17");
         assertThat(settings.levelsOf("a").getLast().secrets()).containsEntry("snmp_priv_passwd", "pdu-priv");
         assertThat(settings.levelsOf("a").getLast().timeout()).isEqualTo(Duration.ofSeconds(10));
     }
 
     @Test
     void whatIsLeftOutHasItsDefault() {
-        FencingSettings settings = settings("nodes: {a: {agent: fence_idrac, options: {ipaddr: bmc-a, lanplus: true}}, b: }");
+        FencingSettings settings =
+                settings("nodes: {a: {agent: fence_idrac, options: {ipaddr: bmc-a, lanplus: true}}, b: }");
 
         FenceLevel level = new FenceLevel(
-                "idrac", "fence_idrac", Map.of("ipaddr", "bmc-a", "lanplus", "true"), Map.of(), List.of(), Duration.ofSeconds(5));
-        assertThat(settings).isEqualTo(new FencingSettings(null, Duration.ofSeconds(30), null, Map.of("a", List.of(level))));
+                "idrac",
+                "fence_idrac",
+                Map.of("ipaddr", "bmc-a", "lanplus", "true"),
+                Map.of(),
+                List.of(),
+                Duration.ofSeconds(5));
+        assertThat(settings)
+                .isEqualTo(new FencingSettings(null, Duration.ofSeconds(30), null, Map.of("a", List.of(level))));
     }
 
     @Test
@@ -73,7 +81,9 @@ class FencingFileTest {
         String windows = PLAIN.replace("\n", "\r\n");
 
         assertThat(checked(windows.getBytes(charset)).settings()).contains(settings(PLAIN));
-        assertThat(checked(((name.startsWith("UTF") ? "\uFEFF" : "") + PLAIN).getBytes(charset)).settings()).contains(settings(PLAIN));
+        assertThat(checked(((name.startsWith("UTF") ? "\uFEFF" : "") + PLAIN).getBytes(charset))
+                        .settings())
+                .contains(settings(PLAIN));
     }
 
     @Test
@@ -85,11 +95,7 @@ class FencingFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         apc_snmp | options: {ip: p, plugg: 4} \
             | options.plugg: fence_apc_snmp has no such option; did you mean plug? Use 'outlets' for it
         ipmilan | options: {ip: p, usrname: u} | options.usrname: fence_ipmilan has no such option; did you mean username?
@@ -148,7 +154,8 @@ class FencingFileTest {
     void oneOutletIsNotGivenToTwoNodes() {
         FencingFile file = checked(PLAIN + "  b: [{agent: fence_apc_snmp, options: {ip: 10.77.9.20}, outlets: [4]}]");
 
-        assertThat(file.problems()).containsExactly("fencing.yaml:8: nodes.b[0]: outlet 4 of 10.77.9.20 is given to a and b");
+        assertThat(file.problems())
+                .containsExactly("fencing.yaml:8: nodes.b[0]: outlet 4 of 10.77.9.20 is given to a and b");
     }
 
     @Test
@@ -162,11 +169,7 @@ class FencingFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         powerOnAfter: 1m | powerOnAfter: 0s | :1: powerOnAfter '0s': can mean two things: write 1s for at once, or never
         powerOnAfter: 1m | retest: sunday | :1: retest: 'sunday' is no day of a quarter
         powerOnAfter: 1m | patiense: 3s | :1: patiense: is not a known field. Did you mean patience?
@@ -174,15 +177,22 @@ class FencingFileTest {
         [4, 12] | [4, 12 | : is not YAML:
         """)
     void aMistakeOutsideALevelIsNamed(String right, String wrong, String answer) {
-        assertThat(checked(PLAIN.replace(right, wrong)).problems()).singleElement().asString().contains(answer);
+        assertThat(checked(PLAIN.replace(right, wrong)).problems())
+                .singleElement()
+                .asString()
+                .contains(answer);
     }
 
     @Test
     void aFileWithoutLevelsDoesNotTurnFencingOff(@TempDir Path folder) {
-        assertThat(checked("# nothing").problems()).containsExactly("fencing.yaml: is empty: begin with " + FencingFile.EXAMPLE);
+        assertThat(checked("# nothing").problems())
+                .containsExactly("fencing.yaml: is empty: begin with " + FencingFile.EXAMPLE);
         assertThat(checked("nodes: {}").problems()).singleElement().asString().endsWith("run 'holdfast fence unset'");
         assertThat(FencingFile.read(folder, NODES).problems()).containsExactly(folder + ": is a folder: name a file");
-        assertThat(FencingFile.read(folder.resolve("x"), NODES).problems()).singleElement().asString().contains("does not exist");
+        assertThat(FencingFile.read(folder.resolve("x"), NODES).problems())
+                .singleElement()
+                .asString()
+                .contains("does not exist");
     }
 
     private static FencingSettings settings(String text) {

@@ -37,7 +37,8 @@ public final class LevelLines {
         return row.newest()
                 .map(reading -> {
                     Duration age = Duration.between(reading.at(), now);
-                    return reading.power().name().toLowerCase(Locale.ROOT) + (age.toMinutes() < 1 ? "" : ", " + Span.of(age) + " ago");
+                    return reading.power().name().toLowerCase(Locale.ROOT)
+                            + (age.toMinutes() < 1 ? "" : ", " + Span.of(age) + " ago");
                 })
                 .orElse("?");
     }
@@ -56,8 +57,12 @@ public final class LevelLines {
         Instant at = row.state().testedAt();
         return switch (row.state().proof()) {
             case OWN_BMC -> "yes: it is " + row.node() + "'s own BMC";
-            case TEST -> at == null ? "yes" : "yes: on " + at.atZone(ZoneId.systemDefault()).toLocalDate();
-            case NONE -> "no: run 'fence test " + row.node() + " --level " + row.level().name() + "'";
+            case TEST ->
+                at == null
+                        ? "yes"
+                        : "yes: on " + at.atZone(ZoneId.systemDefault()).toLocalDate();
+            case NONE ->
+                "no: run 'fence test " + row.node() + " --level " + row.level().name() + "'";
         };
     }
 
@@ -70,7 +75,10 @@ public final class LevelLines {
 
     private static Fields fields(LevelRow row) {
         if (!row.isSet()) {
-            return Fields.of("node", row.node()).and("level", null).and("used", false).and("whyNotUsed", row.whyNot());
+            return Fields.of("node", row.node())
+                    .and("level", null)
+                    .and("used", false)
+                    .and("whyNotUsed", row.whyNot());
         }
         FenceLevel level = row.level();
         LevelState state = row.state();
@@ -83,7 +91,11 @@ public final class LevelLines {
                 .and("timeoutMs", level.timeout())
                 .and("power", row.newest().map(LevelReading::power).orElse(Power.UNKNOWN))
                 .and("lastOnAt", state.lastOn() == null ? null : state.lastOn().at())
-                .and("readings", row.readings().entrySet().stream().map(LevelLines::fields).toList())
+                .and(
+                        "readings",
+                        row.readings().entrySet().stream()
+                                .map(LevelLines::fields)
+                                .toList())
                 .and("tested", state.isTested())
                 .and("proof", state.proof())
                 .and("testedAt", state.testedAt())

@@ -24,10 +24,14 @@ public record LevelRow(String node, FenceLevel level, LevelState state) {
 
     /** The rows of a node; at least one. */
     public static List<LevelRow> of(ClusterSettings settings, NodeState node) {
-        List<FenceLevel> levels = settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
+        List<FenceLevel> levels =
+                settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
         return levels.isEmpty()
                 ? List.of(new LevelRow(node.name(), null, null))
-                : levels.stream().map(level -> new LevelRow(node.name(), level, NodeFencing.of(node).level(level))).toList();
+                : levels.stream()
+                        .map(level -> new LevelRow(
+                                node.name(), level, NodeFencing.of(node).level(level)))
+                        .toList();
     }
 
     public boolean isSet() {
@@ -62,7 +66,9 @@ public record LevelRow(String node, FenceLevel level, LevelState state) {
 
     /** What went wrong for each reader, such as {@code c: no answer from 10.77.9.12 within 5 s}. */
     public List<String> failures() {
-        return readers(false).stream().map(reader -> reader + ": " + readings().get(reader).detail()).toList();
+        return readers(false).stream()
+                .map(reader -> reader + ": " + readings().get(reader).detail())
+                .toList();
     }
 
     /** Why it would not cut the node now; null if it would. */

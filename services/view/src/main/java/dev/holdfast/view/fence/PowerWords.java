@@ -81,11 +81,18 @@ public final class PowerWords {
     public static String sentence(ClusterSettings settings) {
         FencingSettings fencing = settings.fencing();
         if (fencing == null) {
-            return "Power fencing is off: a node is fenced after " + Span.of(settings.timing().silenceUntilFenced()) + " of silence.";
+            return "Power fencing is off: a node is fenced after "
+                    + Span.of(settings.timing().silenceUntilFenced()) + " of silence.";
         }
-        return "A suspect node loses its power after " + Span.of(fencing.patienceFor(settings.timing())) + " of silence, and "
-                + (fencing.powerOnAfter().isZero() ? "stays off" : "is switched on " + Span.of(fencing.powerOnAfter()) + " after its fence")
-                + ". " + (fencing.retest() == null ? "No retest is set." : "Retest in each quarter: " + fencing.retest() + ".");
+        return "A suspect node loses its power after " + Span.of(fencing.patienceFor(settings.timing()))
+                + " of silence, and "
+                + (fencing.powerOnAfter().isZero()
+                        ? "stays off"
+                        : "is switched on " + Span.of(fencing.powerOnAfter()) + " after its fence")
+                + ". "
+                + (fencing.retest() == null
+                        ? "No retest is set."
+                        : "Retest in each quarter: " + fencing.retest() + ".");
     }
 
     /** Whether a silence of that node would cut its power now. */

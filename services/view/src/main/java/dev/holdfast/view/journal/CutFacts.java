@@ -37,7 +37,10 @@ public final class CutFacts {
         return explanation.chain().stream()
                 .filter(told -> told.decision().event() instanceof FenceEvent.PowerReadOff off
                         && off.node().equals(fenced.node())
-                        && told.decision().cause().input().equals(main.decision().cause().input()))
+                        && told.decision()
+                                .cause()
+                                .input()
+                                .equals(main.decision().cause().input()))
                 .findFirst()
                 .map(read -> new CutFacts(explanation, read));
     }
@@ -56,11 +59,12 @@ public final class CutFacts {
         untilOrdered().ifPresent(took -> steps.add(Span.of(took) + " from the suspicion to the order"));
         untilOff().ifPresent(took -> steps.add(Span.of(took) + " from the order to the proof"));
         return List.of(
-                new WhyAnswer.Fact("cut", "order " + off.order() + ", carried out by " + off.by() + " over level " + off.level()),
+                new WhyAnswer.Fact(
+                        "cut", "order " + off.order() + ", carried out by " + off.by() + " over level " + off.level()),
                 new WhyAnswer.Fact(
                         "steps",
-                        (steps.isEmpty() ? "" : String.join(", ", steps) + ", by the nodes' clocks; ") + "the agent took "
-                                + Span.of(off.took())));
+                        (steps.isEmpty() ? "" : String.join(", ", steps) + ", by the nodes' clocks; ")
+                                + "the agent took " + Span.of(off.took())));
     }
 
     private Optional<Duration> untilOrdered() {
@@ -73,7 +77,8 @@ public final class CutFacts {
 
     private Optional<Told> order() {
         return explanation.chain().stream()
-                .filter(told -> told.decision().event() instanceof FenceEvent.FenceNode order && order.order() == off.order())
+                .filter(told ->
+                        told.decision().event() instanceof FenceEvent.FenceNode order && order.order() == off.order())
                 .findFirst();
     }
 
@@ -81,7 +86,8 @@ public final class CutFacts {
     private Optional<Told> suspicionBefore(Told order) {
         CutPurpose purpose = ((FenceEvent.FenceNode) order.decision().event()).purpose();
         return explanation.chain().reversed().stream()
-                .filter(told -> purpose == CutPurpose.FAILURE && told.decision().sequence() < order.decision().sequence())
+                .filter(told -> purpose == CutPurpose.FAILURE
+                        && told.decision().sequence() < order.decision().sequence())
                 .filter(told -> told.decision().event() instanceof NodeEvent.NodeSuspected suspected
                         && suspected.node().equals(off.node()))
                 .findFirst();

@@ -54,14 +54,16 @@ class OperatorTest {
 
     @Test
     void settingsAreNotWrittenWithoutWhatOlderSchemasCannotCarry() {
-        ClusterSettings plain = new ClusterSettings(1, "cluster", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", "");
+        ClusterSettings plain = new ClusterSettings(
+                1, "cluster", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", "");
         Operator.requireCarried(plain, OLDER);
 
         for (ClusterSettings next : List.of(
                 plain.nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of()), "", ""),
                 plain.withGap(new MeasuredGap(5, Duration.ofSeconds(3))))) {
             Operator.requireCarried(next, Codecs.derivingIds());
-            assertThatThrownBy(() -> Operator.requireCarried(next, OLDER)).hasMessageContaining("holdfast schemas register");
+            assertThatThrownBy(() -> Operator.requireCarried(next, OLDER))
+                    .hasMessageContaining("holdfast schemas register");
         }
     }
 

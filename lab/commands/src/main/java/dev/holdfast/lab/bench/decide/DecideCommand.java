@@ -40,20 +40,37 @@ public final class DecideCommand extends Verb {
 
     private static final long COPY_BYTES = 200;
 
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "64", description = "Number of nodes. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            defaultValue = "64",
+            description = "Number of nodes. Default: ${DEFAULT-VALUE}")
     private int nodes;
 
-    @Option(names = "--guests", paramLabel = "N", defaultValue = "5000", description = "Number of guests. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--guests",
+            paramLabel = "N",
+            defaultValue = "5000",
+            description = "Number of guests. Default: ${DEFAULT-VALUE}")
     private int guests;
 
-    @Option(names = "--lost", paramLabel = "N", description = "Nodes that are lost at once. Default: a tenth of them, at least 1")
+    @Option(
+            names = "--lost",
+            paramLabel = "N",
+            description = "Nodes that are lost at once. Default: a tenth of them, at least 1")
     private Integer lost;
 
-    @Option(names = "--copies", paramLabel = "N", defaultValue = "3",
+    @Option(
+            names = "--copies",
+            paramLabel = "N",
+            defaultValue = "3",
             description = "Nodes that hold the volume of a guest. Default: ${DEFAULT-VALUE}")
     private int copies;
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "9",
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "9",
             description = "Warm passes after the first. Default: ${DEFAULT-VALUE}")
     private int runs;
 
@@ -118,26 +135,38 @@ public final class DecideCommand extends Verb {
                 the pass: suspect, fence, place     %8d %10.1f %13.1f %10.1f
                 with all heartbeats of the outage   %8d %10.1f %13.1f %10.1f
                 An ordinary heartbeat takes %.3f ms on average.""",
-                layout.lost(), nodes, first.placed(), guests, first.decisions(),
-                first.deciding().turns(), first.deciding().millis(), median(deciding), deciding[runs - 1],
-                first.all().turns(), first.all().millis(), median(all), all[runs - 1],
+                layout.lost(),
+                nodes,
+                first.placed(),
+                guests,
+                first.decisions(),
+                first.deciding().turns(),
+                first.deciding().millis(),
+                median(deciding),
+                deciding[runs - 1],
+                first.all().turns(),
+                first.all().millis(),
+                median(all),
+                all[runs - 1],
                 heartbeatMillis);
-        screen().result(text, Fields.of("nodes", nodes)
-                .and("guests", guests)
-                .and("lost", layout.lost())
-                .and("copies", copies)
-                .and("runs", runs)
-                .and("placed", first.placed())
-                .and("decisions", first.decisions())
-                .and("passTurns", first.deciding().turns())
-                .and("passFirstCpuMs", rounded(first.deciding().millis()))
-                .and("passWarmCpuMsMedian", rounded(median(deciding)))
-                .and("passWarmCpuMsMax", rounded(deciding[runs - 1]))
-                .and("outageTurns", first.all().turns())
-                .and("outageFirstCpuMs", rounded(first.all().millis()))
-                .and("outageWarmCpuMsMedian", rounded(median(all)))
-                .and("outageWarmCpuMsMax", rounded(all[runs - 1]))
-                .and("heartbeatCpuMsMean", rounded(heartbeatMillis)));
+        screen().result(
+                        text,
+                        Fields.of("nodes", nodes)
+                                .and("guests", guests)
+                                .and("lost", layout.lost())
+                                .and("copies", copies)
+                                .and("runs", runs)
+                                .and("placed", first.placed())
+                                .and("decisions", first.decisions())
+                                .and("passTurns", first.deciding().turns())
+                                .and("passFirstCpuMs", rounded(first.deciding().millis()))
+                                .and("passWarmCpuMsMedian", rounded(median(deciding)))
+                                .and("passWarmCpuMsMax", rounded(deciding[runs - 1]))
+                                .and("outageTurns", first.all().turns())
+                                .and("outageFirstCpuMs", rounded(first.all().millis()))
+                                .and("outageWarmCpuMsMedian", rounded(median(all)))
+                                .and("outageWarmCpuMsMax", rounded(all[runs - 1]))
+                                .and("heartbeatCpuMsMean", rounded(heartbeatMillis)));
     }
 
     private static double[] sorted(List<Pass> passes, ToDoubleFunction<Pass> value) {

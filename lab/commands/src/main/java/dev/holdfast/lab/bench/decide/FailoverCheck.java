@@ -38,10 +38,18 @@ final class FailoverCheck {
             GuestState guest = state.guests().get(Layout.guestName(number));
             String to = promoted.get(guest.name());
             if (layout.isLost(layout.home(number))) {
-                boolean fits = to != null && state.node(to).isLive() && guest.replicas().containsKey(to);
-                require(fits && to.equals(guest.destination()), guest.name(), "has no promotion on a live node with a replica");
+                boolean fits = to != null
+                        && state.node(to).isLive()
+                        && guest.replicas().containsKey(to);
+                require(
+                        fits && to.equals(guest.destination()),
+                        guest.name(),
+                        "has no promotion on a live node with a replica");
             } else {
-                require(to == null && guest.phase() instanceof GuestPhase.Running, guest.name(), "was moved without need");
+                require(
+                        to == null && guest.phase() instanceof GuestPhase.Running,
+                        guest.name(),
+                        "was moved without need");
             }
         }
         return promoted.size();

@@ -53,7 +53,8 @@ record Layout(int nodes, int guests, int lost, int copies) {
         List<Integer> holders = new ArrayList<>(List.of(home(guest)));
         for (int step = guest / nodes; holders.size() < copies; step++) {
             int node = (home(guest) + 1 + step % (nodes - 1)) % nodes;
-            boolean lastChance = holders.size() == copies - 1 && holders.stream().allMatch(this::isLost);
+            boolean lastChance =
+                    holders.size() == copies - 1 && holders.stream().allMatch(this::isLost);
             if (!lastChance || !isLost(node)) {
                 holders.add(node);
             }

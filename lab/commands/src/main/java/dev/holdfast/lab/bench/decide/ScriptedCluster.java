@@ -58,7 +58,8 @@ final class ScriptedCluster {
 
     private ScriptedCluster(Layout layout) {
         this.layout = layout;
-        this.names = IntStream.range(0, layout.nodes()).mapToObj(Layout::nodeName).toList();
+        this.names =
+                IntStream.range(0, layout.nodes()).mapToObj(Layout::nodeName).toList();
     }
 
     /**
@@ -101,11 +102,27 @@ final class ScriptedCluster {
     private Input heartbeat(String node, Map<String, Heartbeat.Seen> read) {
         Heartbeat.Seen own = read.get(node);
         long ackedSeq = own == null ? 0 : own.seq();
-        Input input = input(TopicCatalogue.NODE_HEARTBEATS, node, new Heartbeat(
-                node, TOPIC_ID, FIRST, "boot-" + node, ackedSeq + 1, Sorted.without(read, node), ackedSeq,
-                own == null ? -1 : own.offset(), now, TIMING.lease(), TIMING.wd(), "process", 1,
-                running.getOrDefault(node, Map.of()), null));
-        seen = Sorted.with(seen, node, new Heartbeat.Seen(FIRST, ackedSeq + 1, input.at().offset(), now.plusMillis(10)));
+        Input input = input(
+                TopicCatalogue.NODE_HEARTBEATS,
+                node,
+                new Heartbeat(
+                        node,
+                        TOPIC_ID,
+                        FIRST,
+                        "boot-" + node,
+                        ackedSeq + 1,
+                        Sorted.without(read, node),
+                        ackedSeq,
+                        own == null ? -1 : own.offset(),
+                        now,
+                        TIMING.lease(),
+                        TIMING.wd(),
+                        "process",
+                        1,
+                        running.getOrDefault(node, Map.of()),
+                        null));
+        seen = Sorted.with(
+                seen, node, new Heartbeat.Seen(FIRST, ackedSeq + 1, input.at().offset(), now.plusMillis(10)));
         return input;
     }
 
@@ -114,35 +131,63 @@ final class ScriptedCluster {
                 .mapToObj(node -> new NonVoter(names.get(node), node + 1, null))
                 .toList();
         return new ClusterSettings(
-                1, "bench", TOPIC_ID, names.subList(0, layout.voters()), others, TIMING, ClusterSettings.COLD_START_WAIT,
-                ClusterSettings.SUSPECT_ROUNDS, Map.of(), "bench", "");
+                1,
+                "bench",
+                TOPIC_ID,
+                names.subList(0, layout.voters()),
+                others,
+                TIMING,
+                ClusterSettings.COLD_START_WAIT,
+                ClusterSettings.SUSPECT_ROUNDS,
+                Map.of(),
+                "bench",
+                "");
     }
 
     private void start(int guest) {
         String name = Layout.guestName(guest);
         List<String> holders = layout.holders(guest).stream().map(names::get).toList();
         String home = holders.getFirst();
-        decide(input(TopicCatalogue.GUEST_SPECS, name, new GuestSpecChange(name, "bench", "", Instant.EPOCH, spec(name, holders))));
+        decide(input(
+                TopicCatalogue.GUEST_SPECS,
+                name,
+                new GuestSpecChange(name, "bench", "", Instant.EPOCH, spec(name, holders))));
         if (!(state.guests().get(name).phase() instanceof GuestPhase.Starting starting)
                 || !starting.runner().node().equals(home)) {
             throw Failure.failed("cannot measure: " + name + " was not started on " + home);
         }
         long epoch = starting.runner().epoch();
         running.put(home, Sorted.with(running.getOrDefault(home, Map.of()), name, epoch));
-        decide(input(TopicCatalogue.GUEST_REPORTS, name, new GuestReport.GuestStarted(name, epoch, home, FIRST, now, 1)));
-        decide(input(TopicCatalogue.GUEST_REPORTS, name, new GuestReport.GuestHealth(name, epoch, home, FIRST, now, true, "")));
+        decide(input(
+                TopicCatalogue.GUEST_REPORTS, name, new GuestReport.GuestStarted(name, epoch, home, FIRST, now, 1)));
+        decide(input(
+                TopicCatalogue.GUEST_REPORTS,
+                name,
+                new GuestReport.GuestHealth(name, epoch, home, FIRST, now, true, "")));
         Snapshot snapshot = new Snapshot(name, epoch, 1, now, home, FIRST);
         for (String target : holders.subList(1, holders.size())) {
-            decide(input(TopicCatalogue.REPLICA_REPORTS, name,
+            decide(input(
+                    TopicCatalogue.REPLICA_REPORTS,
+                    name,
                     new ReplicaReport.Replicated(name, target, FIRST, snapshot, 1, Duration.ZERO)));
         }
     }
 
     private static GuestSpec spec(String name, List<String> holders) {
         return new GuestSpec(
-                name, List.of("serve"), Map.of(), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT.withTargets(holders), null, RequestedState.STARTED,
-                new NodeRules(List.of(), List.of(holders.getFirst()), false, true), GuestSpec.DEFAULT_STOP_GRACE);
+                name,
+                List.of("serve"),
+                Map.of(),
+                VolumeKind.DIRECTORY,
+                null,
+                9000,
+                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT,
+                ReplicationPolicy.DEFAULT.withTargets(holders),
+                null,
+                RequestedState.STARTED,
+                new NodeRules(List.of(), List.of(holders.getFirst()), false, true),
+                GuestSpec.DEFAULT_STOP_GRACE);
     }
 
     private Input input(Topic topic, String key, Message body) {

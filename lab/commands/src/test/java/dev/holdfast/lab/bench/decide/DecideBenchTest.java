@@ -20,10 +20,13 @@ class DecideBenchTest {
 
     @Test
     void allGuestsOfTheLostNodesArePlaced() {
-        assertThat(bench("--nodes 10 --guests 100 --lost 3 --runs 1 -o json")).as(err.toString()).isEqualTo(ExitCode.OK);
+        assertThat(bench("--nodes 10 --guests 100 --lost 3 --runs 1 -o json"))
+                .as(err.toString())
+                .isEqualTo(ExitCode.OK);
 
         // Each lost node is suspected and fenced; each of its 10 guests is discharged and promoted.
-        assertThat(out.toString()).contains("\"placed\":30,", "\"decisions\":66,", "\"passFirstCpuMs\":", "\"heartbeatCpuMsMean\":");
+        assertThat(out.toString())
+                .contains("\"placed\":30,", "\"decisions\":66,", "\"passFirstCpuMs\":", "\"heartbeatCpuMsMean\":");
     }
 
     @Test
@@ -49,7 +52,8 @@ class DecideBenchTest {
                 .filter(decision -> !(decision.event() instanceof GuestEvent.PromoteReplica))
                 .toList();
 
-        assertThat(FailoverCheck.placed(layout, turns.state(), turns.decisions())).isEqualTo(1);
+        assertThat(FailoverCheck.placed(layout, turns.state(), turns.decisions()))
+                .isEqualTo(1);
         assertThatThrownBy(() -> FailoverCheck.placed(layout, cluster.state(), List.of()))
                 .hasMessageContaining("node-001 is LIVE, not FENCED");
         assertThatThrownBy(() -> FailoverCheck.placed(layout, turns.state(), withoutPromotion))

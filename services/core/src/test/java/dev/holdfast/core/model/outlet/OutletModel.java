@@ -94,7 +94,8 @@ final class OutletModel implements Model<World> {
         if (!device.confused() && world.cuts().stream().allMatch(cut -> cut.isOver() || cut.next() == 0)) {
             steps.to("the PDU gets confused", world.with(device.becomesConfused()));
         }
-        boolean believed = mistake == Mistake.REPORT_UNASKED || mistake == Mistake.ORDER_NOT_COMPARED && log.order() != 0;
+        boolean believed =
+                mistake == Mistake.REPORT_UNASKED || mistake == Mistake.ORDER_NOT_COMPARED && log.order() != 0;
         if (believed && !log.isFenced()) {
             steps.to("somebody reports unasked", world.with(log.with(Standing.FENCED, 0)));
         }
@@ -108,7 +109,9 @@ final class OutletModel implements Model<World> {
         boolean usable = log.tested() || mistake == Mistake.UNTESTED_LEVEL;
         int number = world.cuts().size() + 1;
         if (log.standing() == Standing.SUSPECT && log.order() == 0 && usable && number <= MOST_ORDERS) {
-            steps.to("a cut is ordered", world.with(number, new Cut(log.incarnation(), 0, false)).with(log.with(Standing.SUSPECT, number)));
+            steps.to(
+                    "a cut is ordered",
+                    world.with(number, new Cut(log.incarnation(), 0, false)).with(log.with(Standing.SUSPECT, number)));
         }
         if (log.order() != 0) {
             steps.to("the order is withdrawn", world.with(log.with(log.standing(), 0)));
@@ -141,12 +144,14 @@ final class OutletModel implements Model<World> {
         }
         Act act = acts.get(cut.next());
         int next = cut.next() + 1 < acts.size() ? cut.next() + 1 : Cut.OVER;
-        World goesOn = world.with(order, new Cut(cut.incarnation(), next, cut.reported() || act.kind() == Act.Kind.REPORT));
+        World goesOn =
+                world.with(order, new Cut(cut.incarnation(), next, cut.reported() || act.kind() == Act.Kind.REPORT));
         World fails = world.with(order, new Cut(cut.incarnation(), Cut.OVER, cut.reported()));
         boolean on = world.device().saysOn(act.outlet());
         switch (act.kind()) {
             case READ_ON -> steps.to("an outlet is read before the cut", on ? goesOn : fails);
-            case SWITCH_OFF -> steps.to("an outlet is switched off", goesOn.with(world.device().switchedOff(act.outlet())));
+            case SWITCH_OFF ->
+                steps.to("an outlet is switched off", goesOn.with(world.device().switchedOff(act.outlet())));
             case READ_OFF -> steps.to("an outlet is read after the cut", on ? fails : goesOn);
             case REPORT -> steps.to("\"off\" is reported", goesOn);
         }
@@ -154,7 +159,9 @@ final class OutletModel implements Model<World> {
 
     @Override
     public String violation(World world) {
-        return world.victim().runs() && world.log().standing() == Standing.GUEST_RUNS_ELSEWHERE ? "the guest runs twice" : null;
+        return world.victim().runs() && world.log().standing() == Standing.GUEST_RUNS_ELSEWHERE
+                ? "the guest runs twice"
+                : null;
     }
 
     @Override

@@ -38,7 +38,8 @@ class OutletModelTest {
 
         assertThat(outcome.holds()).as(outcome.toString()).isTrue();
         assertThat(outcome.states()).isEqualTo(51_219);
-        assertThat(outcome.taken()).containsKeys("a report fences the victim", "the guest starts elsewhere", "the power is restored");
+        assertThat(outcome.taken())
+                .containsKeys("a report fences the victim", "the guest starts elsewhere", "the power is restored");
     }
 
     @ParameterizedTest
@@ -61,7 +62,9 @@ class OutletModelTest {
     void noRuleHelpsIfCablesAreMovedInSecret() {
         Outcome outcome = explore(Mistake.NONE, true);
 
-        assertThat(outcome.trace()).as(outcome.toString()).anyMatch(step -> step.startsWith("cables are moved in secret"));
+        assertThat(outcome.trace())
+                .as(outcome.toString())
+                .anyMatch(step -> step.startsWith("cables are moved in secret"));
     }
 
     private static Outcome explore(Mistake mistake, boolean cablesMoveUnannounced) {
