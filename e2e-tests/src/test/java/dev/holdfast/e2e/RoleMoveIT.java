@@ -83,6 +83,8 @@ class RoleMoveIT {
         Path file = Files.writeString(cluster.folder().resolve("idle.yaml"), """
                 name: idle
                 command: [sleep, infinity]
+                port: 7777
+                probe: {kind: command, command: ["true"]}
                 nodes: {preferred: [%s]}
                 """.formatted(node));
         cluster.holdfast(ExitCode.OK, "guest", "add", file.toString());

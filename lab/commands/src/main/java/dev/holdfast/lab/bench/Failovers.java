@@ -6,6 +6,7 @@ import dev.holdfast.lab.demo.How;
 import dev.holdfast.lab.demo.PowerCuts;
 import dev.holdfast.lab.demo.Pull;
 import dev.holdfast.lab.demo.Rehearsal;
+import dev.holdfast.lab.demo.Role;
 import dev.holdfast.lab.demo.RunResult;
 import dev.holdfast.lab.demo.Verdict;
 import dev.holdfast.view.output.Fields;
@@ -58,6 +59,9 @@ final class Failovers {
 
     private Verdict run(Scenario scenario, int number) {
         rehearsal.beforeKill(victim -> power.ifPresent(cuts -> cuts.beforeFailure(victim, !scenario.cutsPower())));
+        if (scenario.cutsPower() && scenario.pull().equals("owner")) {
+            cluster.moveGuestFromRoles();
+        }
         try (AckGap acks = AckGap.start(cluster.access(), cluster.local().bootstrap())) {
             How how = How.valueOf(scenario.how().toUpperCase(Locale.ROOT));
             Duration lease = cluster.timing().lease();
@@ -73,6 +77,7 @@ final class Failovers {
                             victim.flatMap(_ -> acks.longestAfter(rehearsal.pulledAtNanos()))
                                     .orElse(null))
                     .and(Measured.FENCING, scenario.fencing())
+                    .and(Measured.LEADING, result.roles().stream().anyMatch(role -> role != Role.GUEST))
                     .and("leaseMs", lease.toMillis())
                     .and(Measured.NEEDLESS_CUTS, needlessCuts);
             measured.accept(power.flatMap(cuts -> victim.map(node -> cuts.addTo(fields, node, rehearsal.pulledAt())))

@@ -16,7 +16,11 @@ final class FenceTarget {
     private FenceTarget() {}
 
     /** How the runs stand to it, in a sentence; empty for a scenario without one. */
-    static Optional<String> verdict(Scenario scenario, List<Measured> runs) {
+    static Optional<String> verdict(Scenario scenario, List<Measured> all) {
+        boolean isOrdinary = scenario.cutsPower() && !scenario.pull().equals("worst");
+        List<Measured> runs = all.stream()
+                .filter(run -> !(isOrdinary && "true".equals(run.text(Measured.LEADING))))
+                .toList();
         Series fenced = series(runs, run -> run.number("fencedMs"));
         Series started = series(
                 runs,
@@ -24,10 +28,13 @@ final class FenceTarget {
                         .flatMap(at -> run.number("fencedMs").map(from -> at - from)));
         return of(scenario)
                 .filter(_ -> !fenced.values().isEmpty() && !started.values().isEmpty())
-                .map(target -> "fenced "
-                        + Target.compare("median", fenced.median().getAsDouble(), target) + ", "
-                        + Target.compare("max", fenced.max().getAsDouble(), target) + "; started after the fence "
-                        + Target.compare("max", started.max().getAsDouble(), UNTIL_STARTED_MS));
+                .map(target ->
+                        (runs.size() == all.size() ? "" : "in the " + runs.size() + " runs without a leading role, ")
+                                + "fenced "
+                                + Target.compare("median", fenced.median().getAsDouble(), target) + ", "
+                                + Target.compare("max", fenced.max().getAsDouble(), target)
+                                + "; started after the fence "
+                                + Target.compare("max", started.max().getAsDouble(), UNTIL_STARTED_MS));
     }
 
     private static Optional<Double> of(Scenario scenario) {

@@ -27,6 +27,8 @@ record Measured(Map<String, Object> values) {
     static final String FENCING = "fencing";
     /** Running nodes that lost their power during the run. */
     static final String NEEDLESS_CUTS = "needlessCuts";
+    /** Whether the victim held a leading role. */
+    static final String LEADING = "leading";
     /** See {@link AckGap}. */
     static final String KAFKA_GAP_MS = "kafkaGapMs";
     /** The field by which the lines of {@link IdleCost} are known. */

@@ -230,6 +230,23 @@ public final class DemoCluster implements AutoCloseable {
         return cluster.config().nodes().stream().filter(other -> !other.equals(node)).toList();
     }
 
+    /** Moves the guest to a node without a leading role, if there is one. Placement does the same once a cluster has been calm. */
+    public void moveGuestFromRoles() {
+        Roles roles;
+        try {
+            roles = roles().read();
+        } catch (ExecutionException noAnswer) {
+            throw Failure.noAnswer("cannot read the partition leaders from the brokers: " + noAnswer.getCause().getMessage());
+        }
+        List<String> ordinary = nodes().stream().filter(node -> roles.heldBy(node).stream().allMatch(Role.GUEST::equals)).toList();
+        if (!ordinary.isEmpty() && !ordinary.contains(owner())) {
+            switchover(ordinary.getFirst());
+            if (!Waiting.until(() -> guestOn().contains(ordinary.getFirst()), ANSWERS_WITHIN, BETWEEN_LOOKS)) {
+                throw Failure.failed(guest.name() + " did not move to " + ordinary.getFirst());
+            }
+        }
+    }
+
     /** Has the guest moved without loss; returns once that is accepted. */
     void switchover(String to) {
         Operator.Answer answer =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {
@@ -33,9 +34,9 @@ class SummaryTest {
                 run("fast", "owner", 90_000, 90_000, 0, 0, "invalid"),
                 run("default", "worst", 17_500, 19_000, -200, 3_000, "fail"))).markdown();
         assertThat(table).anySatisfy(row -> assertThat(row)
-                .startsWith("| fast | builtin | owner | kill | 2 | -0.20 / -0.10 |").contains("| 1.30 / 1.60 |").endsWith("| 1.90 / 2.00 |"));
-        assertThat(table).anySatisfy(row -> assertThat(row).startsWith("| default | builtin | worst | kill | 0 | 1 | 0 | 0 | 0 |"));
-        assertThat(table).anySatisfy(row -> assertThat(row).startsWith("| fast | builtin | owner | kill | 2 | 0 | 1 |"));
+                .startsWith("| fast | builtin | owner | kill | silence | 2 | -0.20 / -0.10 |").contains("| 1.30 / 1.60 |").endsWith("| 1.90 / 2.00 |"));
+        assertThat(table).anySatisfy(row -> assertThat(row).startsWith("| default | builtin | worst | kill | silence | 0 | 1 | 0 | 0 | 0 |"));
+        assertThat(table).anySatisfy(row -> assertThat(row).startsWith("| fast | builtin | owner | kill | silence | 2 | 0 | 1 |"));
     }
 
     @Test
@@ -50,6 +51,30 @@ class SummaryTest {
         assertThat(Target.of("fast").orElseThrow().verdict(List.of(run("fast", "owner", 0, 15_000, 0, 0, "pass"))))
                 .isEqualTo("median 15.00 s: **missed by 1.00 s** (≤ 14.0 s), max 15.00 s: met (≤ 15.5 s)");
         assertThat(Target.of("careful")).isEmpty();
+    }
+
+    private static Measured cut(long fencedMs, boolean leading) {
+        return Measured.parse("{\"profile\":\"fast\",\"pull\":\"owner\",\"how\":\"kill\",\"fencing\":\"power\",\"verdict\":\"pass\","
+                + "\"orderedMs\":2500,\"fencedMs\":" + fencedMs + ",\"startedMs\":" + (fencedMs + 400) + ",\"leading\":" + leading + "}");
+    }
+
+    @Test
+    void runsWithPowerFencingStandApartAndOnlyOrdinaryNodesMeetTheirTarget() {
+        List<String> table = new Summary(List.of(
+                run("fast", "owner", 11_000, 12_000, -300, 1_800, "pass"), cut(3_500, false), cut(4_900, false), cut(6_400, true))).markdown();
+
+        assertThat(table).anyMatch(row -> row.startsWith("| fast | builtin | owner | kill | silence | 1 | -0.30"));
+        assertThat(table).anyMatch(row -> row.startsWith("| fast | builtin | owner | kill | power | 3 | – | – | 2.50 / 2.50 | – | 4.90 / 6.40"));
+        assertThat(table).anyMatch(row -> row.contains("in the 2 runs without a leading role, fenced median 4.20 s: met (≤ 4.7 s), "
+                + "max 4.90 s: **missed by 0.20 s**"));
+    }
+
+    @Test
+    void pausesAreCountedAgainstEachPatience() {
+        List<Measured> pauses = Stream.of(500, 1_500, 4_000).map(silentMs -> Measured.parse("{\"profile\":\"default\","
+                + "\"paused\":\"one node\",\"silentMs\":" + silentMs + ",\"suspicions\":1,\"cuts\":0,\"lapses\":0}")).toList();
+
+        assertThat(new PausesSummary(pauses).markdown()).contains("| default | one node | 3 | 3 | 0 | 0 | 0 | 4.0 | 2 | 1 | 0 |");
     }
 
     @Test

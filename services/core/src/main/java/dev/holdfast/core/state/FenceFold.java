@@ -110,7 +110,7 @@ final class FenceFold {
             when joined.previous() == null
                     || joined.previous().boot() != joined.incarnation().boot() ->
                 fencing.withEachLevel(level -> level.withOffAt(null)).withBootedAt(now);
-            case NodeEvent.NodeFenced fenced
+            case NodeEvent.NodeFenced _
             when fencing.off() != null -> fencing.withOff(fencing.off().withFencedAt(now));
             case NodeEvent.NodeReplaced _ ->
                 fencing.withEachLevel(level -> LevelState.untested(level.digest())
