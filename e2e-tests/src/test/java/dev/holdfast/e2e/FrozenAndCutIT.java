@@ -101,6 +101,7 @@ class FrozenAndCutIT {
     }
 
     @Test
+    @Tag("bench")
     void aNodeThatIsHeardOfNoMoreButHearsAllIsFenced() throws IOException {
         String owner = cluster.owner();
         long before = cluster.epoch();
@@ -129,6 +130,7 @@ class FrozenAndCutIT {
     }
 
     @Test
+    @Tag("bench")
     void halfASecondOfDelayOnTheWayToTheOthersAndBackNeitherDoublesTheGuestNorLosesIt() throws Exception {
         String owner = cluster.owner();
         LinksClient links = cluster.processes().links();

@@ -228,6 +228,7 @@ class ProvenPastIT {
 
     @Test
     @Order(6)
+    @Tag("bench")
     void aDrillMovesTheDatabaseThereAndBackAndOneTakesThePowerFromItsNode() {
         String home = cluster.owner();
         cluster.holdfast(ExitCode.OK, "drill", cluster.database(), "--why", "as every month");

@@ -115,7 +115,7 @@ class PullThePlugIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("bench")
     void nothingMovesWhenABystanderLosesPower() {
         String owner = cluster.owner();
         String bystander = cluster.processes().config().nodes().stream()
