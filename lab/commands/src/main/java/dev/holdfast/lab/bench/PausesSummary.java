@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 /** The table of {@code bench pauses}. */
 record PausesSummary(List<Measured> lines) {
 
-    /** A patience of 1 s ends with the suspicion, which takes three rounds of half a second. */
+    /** What each patience would have seen. One of 1 s ends with the suspicion, which takes three rounds of half a second. */
     private static final List<Integer> PATIENCES_MS = List.of(1_500, 3_000, 6_000);
 
     List<String> markdown() {
         List<String> out = new ArrayList<>(List.of(
                 "| profile | paused | pauses | suspicions | cuts | lost leases | double runs | longest silence, s "
-                        + "| patience 1 s would order | 3 s | 6 s |",
+                        + "| silent for 1.5 s | 3 s | 6 s |",
                 "|" + " --- |".repeat(11)));
         lines.stream()
                 .collect(Collectors.groupingBy(

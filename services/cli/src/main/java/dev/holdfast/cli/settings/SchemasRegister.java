@@ -46,6 +46,8 @@ import picocli.CommandLine.Option;
         })
 final class SchemasRegister extends Verb {
 
+    /** The last node was restarted a moment ago, and its first answer loads its code. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(10);
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
 
     @Option(names = "--without", paramLabel = "NODE", description = {
@@ -123,7 +125,7 @@ final class SchemasRegister extends Verb {
         try (NodeHttp http = new NodeHttp()) {
             for (String node : config.nodes()) {
                 if (!without.contains(node)) {
-                    requireKnown(node, schema.get(), http.get(config.addressOf(node), "/schemas/ids/" + schema.get().id()));
+                    requireKnown(node, schema.get(), http.get(config.addressOf(node), "/schemas/ids/" + schema.get().id(), FIRST_ANSWER));
                 }
             }
         }
