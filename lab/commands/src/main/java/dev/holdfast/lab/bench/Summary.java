@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class Summary {
 
     private static final double MOST_MEGABYTES = 700;
-    private static final double MOST_CPU_PERCENT = 10;
+    private static final double MOST_CPU_PERCENT = 5;
 
     private final List<Measured> lines;
 
