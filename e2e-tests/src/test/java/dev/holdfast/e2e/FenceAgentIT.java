@@ -119,7 +119,8 @@ class FenceAgentIT {
     @Order(4)
     @Tag("bench")
     void aPersonReadsTheLevelsAndSwitchesANodeOffAndOn() {
-        assertThat(cluster.holdfast(ExitCode.OK, "fence", "check")).containsPattern(victim + "\\s+bmc\\s+on");
+        assertThat(cluster.holdfast(ExitCode.OK, "fence", "check"))
+                .containsPattern(victim + " +bmc +fence_ipmilan +on");
         assertThat(cluster.holdfast(ExitCode.OK, "fence", "list")).contains("fence_ipmilan");
         cluster.moveTo(victim);
         assertThat(cluster.holdfast(ExitCode.FAILED, "fence", "off", victim)).contains("--with-guests");
