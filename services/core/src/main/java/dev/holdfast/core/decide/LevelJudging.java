@@ -70,7 +70,7 @@ final class LevelJudging {
         }
         FenceLevel level =
                 state.settings().fencing().level(check.node(), check.level()).orElseThrow();
-        if (before.proof() == LevelProof.TEST) {
+        if (before.proof() == LevelProof.TEST || hasLostItsWitness(before, check)) {
             String earlier = earlierMachine(before, check);
             if (earlier != null && !BmcId.same(earlier, check.machine())) {
                 judge(
@@ -79,7 +79,7 @@ final class LevelJudging {
                         level,
                         LevelProof.NONE,
                         anotherMachine(turn.state(), check.node(), level, check.machine()),
-                        true);
+                        before.proof() == LevelProof.TEST);
             }
         } else {
             judgeBmc(turn, check.node(), level);
@@ -93,6 +93,13 @@ final class LevelJudging {
         turn.decide(
                 Rule.POWER_FENCING,
                 new FenceEvent.FenceLevelJudged(node, level.name(), level.digest(), proof, reason, needsTest));
+    }
+
+    /** A machine that named this BMC as its own names none now, so only earlier readings tell that the address went to another. */
+    private static boolean hasLostItsWitness(LevelState level, FenceCheck check) {
+        return level.proof() == LevelProof.OWN_BMC
+                && !check.by().equals(check.node())
+                && machine(level.readings().get(check.node())) == null;
     }
 
     /** An address that goes to another BMC answers nothing for a while, and such a reading names no machine. */

@@ -88,6 +88,20 @@ class LevelJudgingTest {
     }
 
     @Test
+    void anOwnBmcThatAnswersAsAnotherMachineIsVoidAlsoWhileItsNodeNamesNone() {
+        devices.withOwnBmc("a");
+        devices.read("a", "bmc", "a", Power.UNKNOWN, null);
+        devices.read("a", "bmc", "b", Power.ON, Devices.guid("a"));
+        assertThat(bmc().isUsable()).isTrue();
+
+        devices.read("a", "bmc", "b", Power.ON, Devices.guid("c"));
+        assertThat(bmc().whyNotUsed()).startsWith("bmc of a answers as another machine");
+
+        devices.withOwnBmc("a");
+        assertThat(bmc().isUsable()).isTrue();
+    }
+
+    @Test
     void aGuidThatTwoMachinesHaveProvesNothing() {
         devices.withOwnBmc("a");
 
