@@ -21,7 +21,7 @@ public enum Carrier {
     DOWN,
     RETURNED;
 
-    /** Time between two looks at the interfaces. A node sends a heartbeat at once when it finds a carrier lost. */
+    /** Time between two looks at interfaces that change. A node sends a heartbeat at once when it finds a carrier lost. */
     public static final Duration LOOK = Duration.ofMillis(100);
 
     /** Enough for the other nodes to look at their own interfaces and to send a heartbeat. */

@@ -4,14 +4,16 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.time.Duration;
 
-/** A socket of a kind that Java has no name for: to the kernel's routing, or of raw frames. No call waits. */
+/** A socket of a kind that Java has no name for: to the kernel's routing, or of raw frames. Only {@link #await} waits. */
 public final class KernelSocket implements AutoCloseable {
 
     public static final int AF_NETLINK = 16;
@@ -23,6 +25,10 @@ public final class KernelSocket implements AutoCloseable {
     private static final int SOCK_RAW = 3;
     private static final int SOCK_CLOEXEC = 0x80000;
     private static final int MSG_DONTWAIT = 0x40;
+    private static final int EINTR = 4;
+    private static final short POLLIN = 1;
+    /** struct pollfd: the descriptor, the events asked for, the events found. */
+    private static final int POLL_BYTES = 8;
 
     private static final MethodHandle SOCKET = Linkage.call(
             "socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT), Linkage.WITH_ERRNO);
@@ -32,6 +38,10 @@ public final class KernelSocket implements AutoCloseable {
             Linkage.WITH_ERRNO);
     private static final MethodHandle RECV = Linkage.call(
             "recv", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT), Linkage.WITH_ERRNO);
+    private static final MethodHandle BIND = Linkage.call(
+            "bind", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT), Linkage.WITH_ERRNO);
+    private static final MethodHandle POLL = Linkage.call(
+            "poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT), Linkage.WITH_ERRNO);
 
     private final int descriptor;
 
@@ -52,6 +62,44 @@ public final class KernelSocket implements AutoCloseable {
                 throw new Refused("socket", Linkage.errno(state));
             }
             return new KernelSocket(descriptor);
+        } catch (Refused refused) {
+            throw refused;
+        } catch (Throwable failure) {
+            throw Linkage.unexpected(failure);
+        }
+    }
+
+    /** Binds it to the socket address, as the kernel lays that out. */
+    public void bind(byte[] to) throws Refused {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(Linkage.ERRNO_LAYOUT);
+            MemorySegment address = arena.allocate(to.length, Long.BYTES).copyFrom(MemorySegment.ofArray(to));
+            if ((int) BIND.invokeExact(state, descriptor, address, to.length) < 0) {
+                throw new Refused("bind", Linkage.errno(state));
+            }
+        } catch (Refused refused) {
+            throw refused;
+        } catch (Throwable failure) {
+            throw Linkage.unexpected(failure);
+        }
+    }
+
+    /**
+     * Waits for something to receive, or an error to read. A signal ends the wait early; an interrupt of the thread does not.
+     *
+     * @return whether there is one
+     */
+    public boolean await(Duration atMost) throws Refused {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(Linkage.ERRNO_LAYOUT);
+            MemorySegment asked = arena.allocate(POLL_BYTES, Integer.BYTES);
+            asked.set(JAVA_INT, 0, descriptor);
+            asked.set(JAVA_SHORT, Integer.BYTES, POLLIN);
+            int ready = (int) POLL.invokeExact(state, asked, 1L, Math.toIntExact(atMost.toMillis()));
+            if (ready < 0 && Linkage.errno(state) != EINTR) {
+                throw new Refused("poll", Linkage.errno(state));
+            }
+            return ready > 0;
         } catch (Refused refused) {
             throw refused;
         } catch (Throwable failure) {

@@ -3,6 +3,7 @@ package dev.holdfast.node.service;
 import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.guard.network.InterfaceList;
+import dev.holdfast.guard.network.LinkChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import org.slf4j.LoggerFactory;
 final class InterfaceWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InterfaceWatch.class);
+    /** For addresses, of which no notice tells. */
+    private static final Duration CALM_LOOK = Duration.ofSeconds(1);
 
     private final Thread thread = Thread.ofPlatform().daemon().name("interface-watch").unstarted(this::watch);
     private final CarrierHistory history = new CarrierHistory(InterfaceWatch::isBridge);
@@ -40,6 +43,7 @@ final class InterfaceWatch implements AutoCloseable {
 
     private void watch() {
         try {
+            followNotices();
             while (true) {
                 Thread.sleep(Carrier.LOOK);
                 look();
@@ -49,9 +53,33 @@ final class InterfaceWatch implements AutoCloseable {
         }
     }
 
+    /** Returns if the kernel gives no notices. */
+    private void followNotices() throws InterruptedException {
+        LookPace pace = new LookPace();
+        try (LinkChanges changes = LinkChanges.subscribe()) {
+            while (!Thread.interrupted()) {
+                look();
+                boolean isCalm = pace.isCalm(newest, now());
+                if (!isCalm) {
+                    Thread.sleep(Carrier.LOOK);
+                }
+                if (changes.await(isCalm ? CALM_LOOK : Duration.ZERO)) {
+                    pace.noticed(now());
+                }
+            }
+            throw new InterruptedException();
+        } catch (IOException refused) {
+            LOG.warn("The kernel does not tell of changed interfaces, so they are read ten times a second: {}", refused.toString());
+        }
+    }
+
+    private static Duration now() {
+        return Duration.ofNanos(System.nanoTime());
+    }
+
     private void look() {
         try {
-            CarrierHistory.Look look = history.next(InterfaceList.read(), Duration.ofNanos(System.nanoTime()));
+            CarrierHistory.Look look = history.next(InterfaceList.read(), now());
             newest = look.interfaces();
             failing = false;
             if (look.isUrgent()) {
