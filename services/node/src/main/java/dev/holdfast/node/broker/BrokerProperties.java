@@ -20,6 +20,12 @@ public final class BrokerProperties {
     static final String BROKER_LISTENER = "BROKER";
     private static final String USERS_LISTENER = "USERS";
     private static final String RESOURCE = "/broker.properties";
+    private static final String FETCH_TIMEOUT = "controller.quorum.fetch.timeout.ms";
+    /**
+     * All voters hear the controller last at the same moment. With one timeout they stand for election together, and each votes for
+     * itself. With different ones the first is refused, because the other still trusts the controller (KIP-996), and the second wins.
+     */
+    private static final int FETCH_STEP_MS = 100;
 
     private BrokerProperties() {
     }
@@ -37,6 +43,9 @@ public final class BrokerProperties {
             secure(properties, folder.secrets());
         }
         properties.setProperty("controller.quorum.bootstrap.servers", controllers(config.cluster()));
+        int place = Math.max(0, config.cluster().voters().indexOf(config.node()));
+        properties.setProperty(
+                FETCH_TIMEOUT, Integer.toString(Integer.parseInt(properties.getProperty(FETCH_TIMEOUT)) + place * FETCH_STEP_MS));
         return properties;
     }
 

@@ -97,6 +97,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
         broker.startup();
         leader.watch();
+        SilentController.watch(node.id(), controller);
         SilentMembers.watch(node, broker);
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));
     }

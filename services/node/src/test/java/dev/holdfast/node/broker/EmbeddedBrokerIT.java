@@ -2,15 +2,18 @@ package dev.holdfast.node.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.retention.RetentionBook;
 import dev.holdfast.node.Processes;
 import dev.holdfast.node.retention.RetentionProbe;
 import dev.holdfast.schemas.TopicCatalogue;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -226,6 +229,33 @@ class EmbeddedBrokerIT {
         awaitMetadata();
 
         nodes.awaitFullIsr(admin, TOPIC);
+    }
+
+    /** A race with the end of Kafka's own session, which a busy machine can lose. */
+    @Test
+    @Order(5)
+    @Tag("bench")
+    void theSuccessorOfASilencedControllerFencesItsBrokerWhichRejoinsOnceHealed() throws Exception {
+        String controller = nodes.controller(admin);
+        int id = new NodeConfig(nodes.config, controller).id();
+        nodes.lead(admin, TOPIC, controller);
+        List<String> before = fencings();
+
+        nodes.links.silence(controller);
+        nodes.await(admin, TOPIC, partition -> partition.leader() != null && partition.leader().id() != id);
+        nodes.links.healAll();
+        awaitMetadata();
+        nodes.awaitFullIsr(admin, TOPIC);
+
+        assertThat(fencings()).filteredOn(line -> !before.contains(line)).singleElement().asString().contains("broker " + id);
+    }
+
+    private static List<String> fencings() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String node : nodes.config.nodes()) {
+            lines.addAll(Files.readAllLines(nodes.folder.node(node).logs().resolve("node.log")));
+        }
+        return lines.stream().filter(line -> line.endsWith("has been silent since it was the controller")).toList();
     }
 
     @Test
