@@ -1,5 +1,6 @@
 package dev.holdfast.lab.bench;
 
+import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
@@ -46,7 +47,8 @@ import picocli.CommandLine.Option;
         })
 final class FailoverCommand extends Verb {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    /** Java compiles a method after some hundred calls, and an idle node calls most of them once a second. */
+    private static final int WARM_UP_FACTOR = 2;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "10",
             description = "Number of valid runs for each combination. Default: ${DEFAULT-VALUE}")
@@ -85,11 +87,15 @@ final class FailoverCommand extends Verb {
             description = "The storage, as in 'demo': directory or zfs. Default: ${DEFAULT-VALUE}")
     private String storage;
 
+    @Option(names = "--interval", paramLabel = "DURATION", defaultValue = "5s", converter = DurationOption.class,
+            description = "Time between snapshots, as in 'demo'. Each run waits for two or three. Default: ${DEFAULT-VALUE}")
+    private Duration interval;
+
     @Option(names = "--resume", paramLabel = "FILE",
             description = "Append to this file and skip the runs it already has. Default: a new file in the current folder")
     private Path resume;
 
-    @Option(names = "--idle", description = "Also measure the resources that an idle node uses.")
+    @Option(names = "--idle", description = "Also measure the resources that an idle node uses. That takes 6 minutes for each profile.")
     private boolean idle;
 
     @Option(names = "--idle-time", paramLabel = "DURATION", defaultValue = "2m", converter = DurationOption.class,
@@ -126,7 +132,7 @@ final class FailoverCommand extends Verb {
             return;
         }
         DemoSettings settings =
-                new DemoSettings(Pull.parse("owner"), How.KILL, profile, INTERVAL, DemoSettings.storageNamed(storage),
+                new DemoSettings(Pull.parse("owner"), How.KILL, profile, interval, DemoSettings.storageNamed(storage),
                         false, Optional.empty(), DemoGuest.installed(guest));
         GivenData.of(spec())
                 .map(folder -> RehearsalRoom.in(folder.resolve(profile), settings, narrator))
@@ -145,8 +151,13 @@ final class FailoverCommand extends Verb {
     }
 
     private void idle(DemoCluster cluster, String profile, BenchFile file, Narrator narrator) {
+        Duration warmUp = idleTime.multipliedBy(WARM_UP_FACTOR);
+        narrator.say("Waiting " + warmUp.toSeconds() + " s until the nodes have compiled their code");
+        Waiting.pause(warmUp);
         narrator.say("Watching the idle cluster for " + idleTime.toSeconds() + " s");
-        IdleCost.measure(cluster.local(), profile, idleTime).forEach(line -> keep(file, line));
+        for (Fields line : IdleCost.measure(cluster.local(), profile, idleTime)) {
+            keep(file, line.and(Measured.IDLE_ROLES, cluster.rolesOf(String.valueOf(line.map().get(Measured.IDLE_NODE)))));
+        }
     }
 
     private void keep(BenchFile file, Fields line) {
@@ -180,6 +191,7 @@ final class FailoverCommand extends Verb {
         fencings.forEach(fencing -> require(List.of(Scenario.POWER, Scenario.SILENCE).contains(fencing),
                 "--fencing '" + fencing + "': must be power or silence"));
         require(!fencings.contains(Scenario.POWER) || Bmcs.areInstalled(), "--fencing power " + Bmcs.INSTALL);
+        DemoSettings.checkInterval(interval);
         DemoSettings.storageNamed(storage);
         DemoGuest.installed(guest);
         require(idleTime.compareTo(Duration.ofSeconds(1)) >= 0, "--idle-time: must be 1s or more");

@@ -33,6 +33,8 @@ record Measured(Map<String, Object> values) {
     static final String KAFKA_GAP_MS = "kafkaGapMs";
     /** The field by which the lines of {@link IdleCost} are known. */
     static final String IDLE_NODE = "idleNode";
+    /** What an idle node holds, in words. */
+    static final String IDLE_ROLES = "holds";
 
     private static final JsonFactory FACTORY = new JsonFactory();
 

@@ -2,6 +2,7 @@ package dev.holdfast.lab.bench;
 
 import dev.holdfast.lab.demo.DemoGuest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -118,9 +119,10 @@ final class Summary {
                 + "percent of one core. Targets: " + Math.round(MOST_MEGABYTES) + " MB and " + Math.round(MOST_CPU_PERCENT)
                 + " %.");
         out.add("");
-        table(out, List.of("profile", "node", "seconds", "memory MB", "of it node", "guard", "supervisor", "CPU %", "targets"));
-        idle.forEach(line -> row(out, List.of(
-                line.text("profile"), line.text(Measured.IDLE_NODE), line.text("seconds"), line.text("pssMb"),
+        table(out, List.of("profile", "node", "holds", "seconds", "memory MB", "of it node", "guard", "supervisor", "CPU %", "targets"));
+        idle.forEach(line -> row(out, Arrays.asList(
+                line.text("profile"), line.text(Measured.IDLE_NODE), line.text(Measured.IDLE_ROLES), line.text("seconds"),
+                line.text("pssMb"),
                 line.text("nodePssMb"), line.text("guardPssMb"), line.text("supervisorPssMb"), line.text("cpuPercent"),
                 line.number("pssMb").orElse(0.0) <= MOST_MEGABYTES
                         && line.number("cpuPercent").orElse(0.0) <= MOST_CPU_PERCENT ? "met" : "**missed**")));

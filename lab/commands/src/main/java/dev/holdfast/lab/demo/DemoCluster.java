@@ -232,18 +232,27 @@ public final class DemoCluster implements AutoCloseable {
 
     /** Moves the guest to a node without a leading role, if there is one. Placement does the same once a cluster has been calm. */
     public void moveGuestFromRoles() {
-        Roles roles;
-        try {
-            roles = roles().read();
-        } catch (ExecutionException noAnswer) {
-            throw Failure.noAnswer("cannot read the partition leaders from the brokers: " + noAnswer.getCause().getMessage());
-        }
+        Roles roles = rolesNow();
         List<String> ordinary = nodes().stream().filter(node -> roles.heldBy(node).stream().allMatch(Role.GUEST::equals)).toList();
         if (!ordinary.isEmpty() && !ordinary.contains(owner())) {
             switchover(ordinary.getFirst());
             if (!Waiting.until(() -> guestOn().contains(ordinary.getFirst()), ANSWERS_WITHIN, BETWEEN_LOOKS)) {
                 throw Failure.failed(guest.name() + " did not move to " + ordinary.getFirst());
             }
+        }
+    }
+
+    /** The roles of that node in words. */
+    public String rolesOf(String node) {
+        List<String> words = rolesNow().heldBy(node).stream().map(Role::words).toList();
+        return words.isEmpty() ? "nothing" : String.join(", ", words);
+    }
+
+    private Roles rolesNow() {
+        try {
+            return roles().read();
+        } catch (ExecutionException noAnswer) {
+            throw Failure.noAnswer("cannot read the partition leaders from the brokers: " + noAnswer.getCause().getMessage());
         }
     }
 

@@ -47,8 +47,6 @@ import picocli.CommandLine.Option;
         })
 public final class DemoCommand extends Verb implements TopCommand {
 
-    private static final Duration LEAST_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration MOST_INTERVAL = Duration.ofHours(24);
 
     @Option(
             names = "--guest",
@@ -187,8 +185,7 @@ public final class DemoCommand extends Verb implements TopCommand {
     private DemoSettings settings() {
         require(ClusterConfig.PROFILES.contains(profile), "--profile '" + profile + "': must be fast, default or careful");
         require(runs >= 1 && runs <= 1_000, "--runs " + runs + ": must be 1 to 1000");
-        require(interval.compareTo(LEAST_INTERVAL) >= 0 && interval.compareTo(MOST_INTERVAL) <= 0,
-                "--interval: must be 1s to 24h");
+        DemoSettings.checkInterval(interval);
         require(limit == null || limit.isPositive(), "--limit: must be greater than 0, for example 30s");
         Pull whom = Pull.parse(pull);
         require(whom.kind() != Pull.Kind.NAMED || List.of("a", "b", "c").contains(whom.node()),

@@ -60,4 +60,11 @@ public record DemoSettings(
     public String storageName() {
         return storage.name().toLowerCase(Locale.ROOT);
     }
+
+    /** @throws Failure if no guest of the demo can have that time between its snapshots */
+    public static void checkInterval(Duration interval) {
+        if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.compareTo(Duration.ofHours(24)) > 0) {
+            throw Failure.badInput("--interval: must be 1s to 24h");
+        }
+    }
 }

@@ -81,7 +81,7 @@ class SummaryTest {
     void anIdleNodeStandsInATableOfItsOwn() {
         List<String> table = new Summary(List.of(Measured.parse("{\"idleNode\":\"a\",\"profile\":\"fast\",\"seconds\":120,"
                 + "\"cpuPercent\":12.5,\"pssMb\":410.3,\"nodePssMb\":370.0,\"guardPssMb\":30.0,\"supervisorPssMb\":10.3}"))).markdown();
-        assertThat(table).contains("| fast | a | 120 | 410.3 | 370.0 | 30.0 | 10.3 | 12.5 | **missed** |");
+        assertThat(table).contains("| fast | a | – | 120 | 410.3 | 370.0 | 30.0 | 10.3 | 12.5 | **missed** |");
         assertThat(table).noneMatch(line -> line.contains("Phases"));
     }
 
