@@ -47,6 +47,7 @@ public final class LeaderPlacement implements NodeService {
     private final NodeFolder folder;
     private final VoterCopies copies;
     private final Thread thread;
+    private boolean areTopicsShort;
 
     public LeaderPlacement(NodeConfig config, NodeFolder folder) {
         this.config = config;
@@ -76,6 +77,7 @@ public final class LeaderPlacement implements NodeService {
                     lookedAt = System.nanoTime();
                 } else if (System.nanoTime() - lookedAt > CALM.toNanos()) {
                     takeOver(admin);
+                    shortenCoordinatorTopics(admin);
                     lookedAt = System.nanoTime();
                 }
             }
@@ -113,6 +115,18 @@ public final class LeaderPlacement implements NodeService {
             LOG.info("this broker leads {} more partitions, as its node is the controller", moves.size());
         } catch (ExecutionException | KafkaException notNow) {
             LOG.info("the leaders stay where they are for now: {}", notNow.toString());
+        }
+    }
+
+    /** Once in the life of this process: the controller is the one broker that looks after Kafka's topics. */
+    private void shortenCoordinatorTopics(Admin admin) throws InterruptedException {
+        try {
+            if (!areTopicsShort) {
+                CoordinatorTopics.keepShort(admin);
+                areTopicsShort = true;
+            }
+        } catch (ExecutionException | KafkaException notNow) {
+            LOG.info("the settings of the coordinators' topics stay as they are for now: {}", notNow.toString());
         }
     }
 

@@ -145,6 +145,24 @@ class EmbeddedBrokerIT {
         assertThat(period(TopicCatalogue.GUEST_COMMANDS.name())).isEqualTo(TopicCatalogue.GUEST_COMMANDS.keptFor());
     }
 
+    @Test
+    @Order(3)
+    void theTopicOfACoordinatorGetsSmallSegmentsUnlessAPersonChoseTheirSize() throws Exception {
+        ConfigResource groups = new ConfigResource(ConfigResource.Type.TOPIC, "__consumer_offsets");
+        ConfigResource transactions = new ConfigResource(ConfigResource.Type.TOPIC, "__transaction_state");
+        set(groups, "segment.bytes", CoordinatorTopics.EARLIER_SEGMENT_BYTES);
+        set(transactions, "segment.bytes", "5000000");
+        awaitMetadata();
+
+        CoordinatorTopics.keepShort(admin);
+
+        awaitMetadata();
+        Map<ConfigResource, Config> found = admin.describeConfigs(List.of(groups, transactions)).all().get();
+        assertThat(found.get(groups).get("segment.bytes").value()).isEqualTo(CoordinatorTopics.SEGMENT_BYTES);
+        assertThat(found.get(transactions).get("segment.bytes").value()).isEqualTo("5000000");
+        assertThat(found.values()).map(config -> config.get("min.cleanable.dirty.ratio").value()).containsOnly(CoordinatorTopics.DIRTY_RATIO);
+    }
+
     private static void set(ConfigResource resource, String name, String value) throws Exception {
         admin.incrementalAlterConfigs(Map.of(resource, List.of(
                 new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)))).all().get();
