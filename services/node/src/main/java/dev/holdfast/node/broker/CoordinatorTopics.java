@@ -27,7 +27,8 @@ final class CoordinatorTopics {
     static final String SEGMENT_BYTES = "1048576";
     static final String DIRTY_RATIO = "0.1";
 
-    private static final List<ConfigResource> TOPICS = Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)
+    private static final List<ConfigResource> TOPICS = Stream.of(
+                    Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)
             .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
             .toList();
 
