@@ -1,7 +1,7 @@
 """A simulated /dev/watchdog0 for a machine of infra/ci/machines, as a file that FUSE serves (linux/fuse.h, protocol 7.31).
 
-It follows Documentation/watchdog/watchdog-api.rst. At a reset it takes the machine's network away and writes /root/reset: the test
-then cuts the power. /root/expiries says at which expiry of the timer that happens; some real devices wait for the second.
+It follows Documentation/watchdog/watchdog-api.rst. At a reset it takes the machine's network away and writes ~/reset: the test
+then cuts the power. ~/expiries says at which expiry of the timer that happens; some real devices wait for the second.
 """
 import ctypes
 import errno
@@ -34,7 +34,7 @@ class Device:
     def ping(self):
         if self.reset_at is None:
             (SYS / "state").write_text("active\n")
-        self.reset_at = time.monotonic() + self.timeout * int(Path("/root/expiries").read_text())
+        self.reset_at = time.monotonic() + self.timeout * int((Path.home() / "expiries").read_text())
 
     def open(self):
         if self.is_open:
@@ -120,4 +120,4 @@ if os.environ.get("container") != "holdfast":
 serve(plug_in(), Device())
 for card in ("eth0", "eth1"):
     subprocess.run(["ip", "link", "set", card, "down"], check=True)
-Path("/root/reset").touch()
+(Path.home() / "reset").touch()
