@@ -19,7 +19,7 @@ final class TopicPauses implements AutoCloseable {
     }
 
     private void read(ClusterAccess access, Topic topic) {
-        try (TopicTail tail = access.tail(topic).fromEnd()) {
+        try (TopicTail tail = access.follow(topic).fromEnd()) {
             long last = System.nanoTime();
             while (!closed) {
                 boolean moved = !tail.poll(POLL).isEmpty();

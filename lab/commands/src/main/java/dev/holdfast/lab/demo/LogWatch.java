@@ -108,7 +108,7 @@ final class LogWatch implements AutoCloseable {
 
     private void follow() {
         while (!closed) {
-            try (TopicTail tail = access.tail(
+            try (TopicTail tail = access.follow(
                     TopicCatalogue.CLUSTER_EVENTS, TopicCatalogue.REPLICA_REPORTS, TopicCatalogue.NODE_HEARTBEATS)) {
                 tail.fromBeginning();
                 while (!closed) {

@@ -45,7 +45,7 @@ final class AlertsTry extends AlertsVerb {
         }
         boolean allSent = true;
         try (ClusterAccess access = access();
-                Timeline events = Timeline.fromNow(access)) {
+                Timeline events = Timeline.following(access, 0)) {
             for (String node : only != null ? List.of(only) : liveNodes(state(access))) {
                 screen().progress("Node " + node + " sends a test message. This takes up to 30 s ...");
                 Result result = test(access, events, node);

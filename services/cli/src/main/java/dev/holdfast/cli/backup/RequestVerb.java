@@ -53,7 +53,7 @@ abstract class RequestVerb extends Verb {
         }
         OperatorCommand.Request request = request(guest);
         try (ClusterAccess access = access();
-                TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS, TopicCatalogue.REPLICA_REPORTS)) {
+                TopicTail tail = access.follow(TopicCatalogue.CLUSTER_EVENTS, TopicCatalogue.REPLICA_REPORTS)) {
             tail.fromEnd();
             Operator.Answer answer = change.operator(access).ask(request);
             if (!answer.accepted() || noWait) {

@@ -76,7 +76,7 @@ abstract class FenceVerb extends Verb {
             screen().progress("This command runs on " + request.node()
                     + " and ends with its power. The cluster goes on without it.");
         }
-        try (Timeline events = Timeline.fromNow(access)) {
+        try (Timeline events = Timeline.following(access, 0)) {
             Operator.Answer answer = change.operator(access).askAsThingsStand(request);
             if (!answer.accepted()) {
                 return Change.show(screen(), answer);

@@ -62,7 +62,7 @@ final class ReplicateNow extends Verb {
 
     @Override
     public Integer call() {
-        try (ClusterAccess access = access(); TopicTail reports = access.tail(TopicCatalogue.REPLICA_REPORTS)) {
+        try (ClusterAccess access = access(); TopicTail reports = access.follow(TopicCatalogue.REPLICA_REPORTS)) {
             reports.fromEnd();
             Operator.Answer answer = change.operator(access).ask(new OperatorCommand.RequestReplication(guest));
             if (!answer.accepted()) {

@@ -59,7 +59,7 @@ public final class EventsCommand extends Verb implements TopCommand {
         Instant from = since == null ? Instant.MIN : Since.parse("--since", since, Instant.now());
         EventFilter filter = new EventFilter(guest, node, from);
         try (ClusterAccess access = access();
-                Timeline timeline = Timeline.fromLast(access, Long.MAX_VALUE)) {
+                Timeline timeline = follow ? Timeline.following(access, Long.MAX_VALUE) : Timeline.fromLast(access, Long.MAX_VALUE)) {
             EventPrinter printer = new EventPrinter(screen());
             List<Occurrence> past = timeline.readToEnd().stream().filter(filter).toList();
             past.subList(Math.max(0, past.size() - limit()), past.size()).forEach(printer::print);

@@ -171,6 +171,15 @@ public final class ClusterAccess implements AutoCloseable {
         return open(topics);
     }
 
+    /**
+     * As {@link #tail}, for a reader that stays and waits for what comes. A record reaches it as soon, but it asks twice a second
+     * instead of fifty times, and closing it takes up to half a second.
+     */
+    public TopicTail follow(Topic... topics) {
+        needIds();
+        return new TopicTail(consumer(Map.of()), new RecordDecoder(codecs), List.of(topics), missing);
+    }
+
     private TopicTail open(Topic... topics) {
         return new TopicTail(consumer(), new RecordDecoder(codecs), List.of(topics), missing);
     }

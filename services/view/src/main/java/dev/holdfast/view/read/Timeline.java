@@ -1,5 +1,6 @@
 package dev.holdfast.view.read;
 
+import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.function.Function;
 /** What was asked and what was decided. For one thread; to be closed. */
 public final class Timeline implements AutoCloseable {
 
+    private static final Topic[] TOPICS = {TopicCatalogue.CLUSTER_EVENTS, TopicCatalogue.OPERATOR_COMMANDS};
+
     private final TopicTail tail;
 
     private Timeline(TopicTail tail) {
@@ -18,16 +21,20 @@ public final class Timeline implements AutoCloseable {
 
     /** From so many records before the end of each topic. */
     public static Timeline fromLast(ClusterAccess access, long records) {
-        return open(access, tail -> tail.fromLast(records));
+        return open(access.tail(TOPICS), tail -> tail.fromLast(records));
     }
 
     /** What happens from now on; the place is fixed when this returns. */
     public static Timeline fromNow(ClusterAccess access) {
-        return open(access, TopicTail::fromEnd);
+        return open(access.tail(TOPICS), TopicTail::fromEnd);
     }
 
-    private static Timeline open(ClusterAccess access, Function<TopicTail, TopicTail> place) {
-        TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS, TopicCatalogue.OPERATOR_COMMANDS);
+    /** As {@link #fromLast}, for a reader that stays: see {@link ClusterAccess#follow}. */
+    public static Timeline following(ClusterAccess access, long records) {
+        return open(access.follow(TOPICS), tail -> tail.fromLast(records));
+    }
+
+    private static Timeline open(TopicTail tail, Function<TopicTail, TopicTail> place) {
         try {
             return new Timeline(place.apply(tail));
         } catch (RuntimeException failed) {
