@@ -1,6 +1,5 @@
 package dev.holdfast.node.broker;
 
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -11,14 +10,10 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.common.network.ClientInformation;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.metadata.BrokerRegistration;
@@ -90,22 +85,13 @@ final class SilentController {
     }
 
     private DescribeQuorumResponseData quorum() throws ExecutionException, InterruptedException, TimeoutException {
-        RequestHeader header = new RequestHeader(
-                ApiKeys.DESCRIBE_QUORUM, ApiKeys.DESCRIBE_QUORUM.latestVersion(), "silent-controller", 0);
-        RequestContext context = new RequestContext(
-                header,
-                "",
-                InetAddress.getLoopbackAddress(),
-                KafkaPrincipal.ANONYMOUS,
-                new ListenerName(BrokerProperties.CONTROLLER_LISTENER),
-                SecurityProtocol.PLAINTEXT,
-                ClientInformation.EMPTY,
-                false);
+        RequestContext context =
+                OwnRequest.context(ApiKeys.DESCRIBE_QUORUM, "silent-controller", BrokerProperties.CONTROLLER_LISTENER);
         return (DescribeQuorumResponseData) controller
                 .raftManager()
                 .handleRequest(
                         context,
-                        header,
+                        context.header,
                         DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION),
                         Time.SYSTEM.milliseconds())
                 .get(ANSWERS_WITHIN_MILLIS, TimeUnit.MILLISECONDS);

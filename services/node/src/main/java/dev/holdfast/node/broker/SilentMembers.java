@@ -2,7 +2,6 @@ package dev.holdfast.node.broker;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.quorum.QuorumSettings;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -13,15 +12,10 @@ import kafka.server.BrokerServer;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
-import org.apache.kafka.common.network.ClientInformation;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatRequest;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,14 +104,6 @@ final class SilentMembers {
     }
 
     private static RequestContext context(ApiKeys request) {
-        return new RequestContext(
-                new RequestHeader(request, request.latestVersion(), "silent-members", 0),
-                "",
-                InetAddress.getLoopbackAddress(),
-                KafkaPrincipal.ANONYMOUS,
-                new ListenerName(BrokerProperties.BROKER_LISTENER),
-                SecurityProtocol.PLAINTEXT,
-                ClientInformation.EMPTY,
-                false);
+        return OwnRequest.context(request, "silent-members", BrokerProperties.BROKER_LISTENER);
     }
 }
