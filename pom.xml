@@ -62,6 +62,8 @@
       @Tag("bench"), which measures what another test shows.
     -->
     <excludedGroups>long,bench</excludedGroups>
+    <!-- Tests live too briefly for the optimising compiler. A module whose tests compute for long empties this. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <!-- infra/ci/slowest looks only at the reports of this build. -->
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
   </properties>
@@ -203,7 +205,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0</argLine>
+            <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0 ${test.jvm}</argLine>
           </configuration>
         </plugin>
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
@@ -246,7 +248,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0</argLine>
+            <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0 ${test.jvm}</argLine>
           </configuration>
           <executions>
             <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>

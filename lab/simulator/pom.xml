@@ -11,6 +11,10 @@
   <artifactId>holdfast-simulator</artifactId>
   <name>Holdfast: simulator</name>
 
+  <properties>
+    <test.jvm/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-encoding</artifactId></dependency>

@@ -11,6 +11,11 @@
   <artifactId>holdfast-backup</artifactId>
   <name>Holdfast: backup</name>
 
+  <properties>
+    <!-- Two test classes at a time: none has a fixed port or folder. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId></dependency>

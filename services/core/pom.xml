@@ -11,6 +11,10 @@
   <artifactId>holdfast-core</artifactId>
   <name>Holdfast: core</name>
 
+  <properties>
+    <test.jvm/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

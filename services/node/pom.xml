@@ -89,7 +89,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Brokers tell clients their names; a test writes this file when it knows the addresses. -->
-          <argLine>--enable-native-access=ALL-UNNAMED -Djdk.net.hosts.file=${project.build.testOutputDirectory}/test-hosts</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED -Djdk.net.hosts.file=${project.build.testOutputDirectory}/test-hosts ${test.jvm}</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -11,6 +11,11 @@
   <artifactId>holdfast-quorum</artifactId>
   <name>Holdfast: quorum</name>
 
+  <properties>
+    <!-- Two test classes at a time: none has a fixed port or folder. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-encoding</artifactId></dependency>

@@ -95,6 +95,7 @@ public final class RealRegistry implements AutoCloseable {
         File log = FOLDER.resolve("apicurio.log").toFile();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "-Dquarkus.http.host=127.0.0.1",
                 // Or a second one on this machine does not start.
                 "-Dquarkus.management.host=127.0.0.1", "-Dquarkus.management.port=" + freePort()));
