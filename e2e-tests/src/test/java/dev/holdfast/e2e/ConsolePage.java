@@ -46,9 +46,10 @@ record ConsolePage(Tab tab) {
         return found[0];
     }
 
+    /** One question: a second one might reach the next page, of which only a part is there. */
     private String textWhileLoading(String selector) {
         try {
-            return tab.evaluate("document.readyState").asText().equals("complete") ? text(selector) : null;
+            return oneLine(tab.evaluate("document.readyState === 'complete' && " + find(selector) + "?.innerText"));
         } catch (Exception betweenTwoPages) {
             return null;
         }
@@ -56,7 +57,10 @@ record ConsolePage(Tab tab) {
 
     /** Its visible text on one line; null if there is no such element. */
     String text(String selector) throws Exception {
-        JsonNode text = tab.evaluate(find(selector) + "?.innerText ?? null");
+        return oneLine(tab.evaluate(find(selector) + "?.innerText ?? null"));
+    }
+
+    private static String oneLine(JsonNode text) {
         return text.isTextual() ? text.asText().replaceAll("\\s+", " ") : null;
     }
 
