@@ -117,9 +117,18 @@ final class Leaders {
     private void makeController(String node) throws InterruptedException, ExecutionException {
         for (int election = 1; !controller().equals(node); election++) {
             assertThat(election).as("elections of a controller, none of which " + node + " has won").isLessThan(MOST_ELECTIONS);
-            NodeProcess frozen = cluster.processes().node(awaitController()).process(Role.NODE);
+            String present = awaitController();
+            NodeProcess frozen = cluster.processes().node(present).process(Role.NODE);
+            // The voter with the longer fetch timeout would win every time, unless both have given the controller up when they meet.
+            List<NodeProcess> rivals = config.voters().stream()
+                    .filter(voter -> !voter.equals(present) && config.idOf(voter) > config.idOf(node))
+                    .map(voter -> cluster.processes().node(voter).process(Role.NODE))
+                    .toList();
             cluster.signal(frozen, "STOP");
-            Thread.sleep(FROZEN);
+            rivals.forEach(rival -> cluster.signal(rival, "STOP"));
+            Thread.sleep(FROZEN.dividedBy(2));
+            rivals.forEach(rival -> cluster.signal(rival, "CONT"));
+            Thread.sleep(FROZEN.dividedBy(2));
             cluster.signal(frozen, "CONT");
             Thread.sleep(FED_AGAIN);
         }
