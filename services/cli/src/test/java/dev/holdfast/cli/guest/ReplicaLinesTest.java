@@ -95,6 +95,15 @@ class ReplicaLinesTest {
     }
 
     @Test
+    void theReplicaOnTheNodeThatRunsTheGuestIsNotListed() {
+        GuestState onA = guest(null);
+        GuestState onB = guest(null, SpecEditTest.example(), "b");
+
+        assertThat(GuestLines.listing(overview(onA)).lines(OutputFormat.TSV, List.of(onA)).get(1)).contains("\tb 30.0 s\t");
+        assertThat(GuestLines.listing(overview(onB)).lines(OutputFormat.TSV, List.of(onB)).get(1)).doesNotContain("b 30.0 s");
+    }
+
+    @Test
     void aBranchSaysWhereItIsAndWhatItHolds() {
         GuestState guest = guest(null);
 
@@ -156,7 +165,11 @@ class ReplicaLinesTest {
     }
 
     private static GuestState guest(Replication.Hold hold, GuestSpec spec) {
-        Runner runner = new Runner("a", LIFE, 7);
+        return guest(hold, spec, "a");
+    }
+
+    private static GuestState guest(Replication.Hold hold, GuestSpec spec, String node) {
+        Runner runner = new Runner(node, LIFE, 7);
         Snapshot newest = new Snapshot("7-5-0123abcdef", 7, 5, NOW.minusSeconds(30), "a", LIFE);
         Replication replication = new Replication(
                 hold, newest, NOW.plusSeconds(30), 2, 0, null,

@@ -86,8 +86,11 @@ public final class GuestLines {
         return overview.isCurrent() && (node == null || overview.state().node(node).isLive());
     }
 
+    /** The one that the guest was started from would only grow old. */
     private static String replicas(Overview overview, GuestState guest) {
+        String runner = guest.phase() instanceof GuestPhase.Running running ? running.runner().node() : null;
         return guest.replicas().entrySet().stream()
+                .filter(replica -> !replica.getKey().equals(runner))
                 .map(replica -> replica.getKey() + " " + age(overview, replica.getValue())
                         + (guest.spec().replication().isTarget(replica.getKey()) ? "" : " (not a target)"))
                 .collect(Collectors.joining(", "));
