@@ -2,8 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.cli.local.NodeProcess.Role;
+import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.simulator.scenario.Action;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A scenario on real processes: does what it says, and finds what it expects of them on the log, in the order in which
@@ -34,9 +37,12 @@ final class RealStage {
 
     private final TestCluster cluster;
     private final Scenario scenario;
+    private final Consumer<Action> devices;
     private long told;
+    private int fencedBefore;
 
-    private RealStage(TestCluster cluster, Scenario scenario) {
+    private RealStage(TestCluster cluster, Scenario scenario, Consumer<Action> devices) {
+        this.devices = devices;
         this.cluster = cluster;
         this.scenario = scenario;
     }
@@ -46,19 +52,28 @@ final class RealStage {
         Path file = SCENARIOS.resolve(name + ".txt");
         List<String> lines = Files.readAllLines(file).stream().map(line -> line.replaceAll("\\bdb\\b", name)).toList();
         Scenario scenario = ScenarioReader.read(file.toString(), lines);
-        assertThat(scenario.isAlsoReal()).as("says what must happen on real processes").isTrue();
+        boolean isQuiet = scenario.steps().stream().allMatch(step -> step.expected().isEmpty());
+        assertThat(scenario.isAlsoReal() || isQuiet).as("says what must happen on real processes, or that nothing does").isTrue();
         return scenario;
     }
 
     /** Starts what the scenario is about. */
     static TestCluster clusterOf(Scenario scenario) {
         GuestSpec guest = guestOf(scenario);
-        return TestCluster.withDatabase(scenario.name(), guest.replication().interval(), guest.restart());
+        return TestCluster.withDatabase(scenario.name(), guest.replication().interval(), guest.restart(),
+                Blueprint.of(scenario.setting().nodes().size(), "fast"));
     }
 
     /** Begins as the scenario does: all of it runs and is replicated, and the database is where it is said to be. */
     static RealStage set(TestCluster cluster, Scenario scenario) {
-        RealStage stage = new RealStage(cluster, scenario);
+        return set(cluster, scenario, _ -> { });
+    }
+
+    /** @param devices told of each action before it is done to the nodes */
+    static RealStage set(TestCluster cluster, Scenario scenario, Consumer<Action> devices) {
+        RealStage stage = new RealStage(cluster, scenario, devices);
+        // The test of a level has fenced its node.
+        stage.fencedBefore = scenario.setting().fencing() == null ? 0 : cluster.events(NodeFenced.class).size();
         String where = scenario.guests().getFirst().startsOn();
         if (!cluster.owner().equals(where)) {
             long before = cluster.epoch();
@@ -70,9 +85,9 @@ final class RealStage {
         return stage;
     }
 
-    /** What a scenario can have on real processes: one database on three nodes. */
+    /** What a scenario can have on real processes: one database. */
     private static GuestSpec guestOf(Scenario scenario) {
-        assertThat(scenario.setting().nodes()).containsExactly("a", "b", "c");
+        assertThat(scenario.setting().nodes()).isEqualTo(Blueprint.of(scenario.setting().nodes().size(), "fast").nodes());
         assertThat(scenario.setting().timing().profile()).isEqualTo("fast");
         assertThat(scenario.guests()).singleElement().satisfies(guest ->
                 assertThat(guest.name()).isEqualTo(scenario.name()));
@@ -125,18 +140,20 @@ final class RealStage {
 
     /** Nobody is fenced whose incarnation does not come to an end in the story; nothing ran twice; the log folds. */
     void proveSafety() {
-        cluster.proveNobodyFencedBut(scenario.steps().stream()
+        List<String> ending = scenario.steps().stream()
                 .flatMap(step -> step.expected().stream())
                 .filter(line -> line.text().matches("\\S+ (is fenced: |joins as ).*"))
                 .map(line -> line.text().substring(0, line.text().indexOf(' ')))
-                .distinct()
-                .toArray(String[]::new));
+                .toList();
+        assertThat(cluster.events(NodeFenced.class).stream().skip(fencedBefore)).as("false fencings")
+                .allMatch(fenced -> ending.contains(fenced.node()));
         cluster.proveSafety();
     }
 
     // ---- what is done
 
     private void perform(List<Action> actions) throws InterruptedException {
+        actions.forEach(devices);
         String[] off = actions.stream()
                 .filter(Action.PowerOff.class::isInstance)
                 .map(action -> ((Action.PowerOff) action).node())
@@ -151,7 +168,7 @@ final class RealStage {
 
     private void perform(Action action) throws InterruptedException {
         switch (action) {
-            case Action.PowerOff done -> { }
+            case Action.PowerOff _, Action.SilenceBmc _, Action.HangAgents _ -> { }
             case Action.PowerOn on -> cluster.start(on.node());
             case Action.Freeze freeze -> signal(freeze.node(), Role.NODE, "STOP");
             case Action.Thaw thaw -> signal(thaw.node(), Role.NODE, "CONT");

@@ -145,7 +145,8 @@ final class TestCluster implements AutoCloseable {
         return withDatabase(name, interval, RestartPolicy.DEFAULT, Blueprint.of(3, "default").secured(true));
     }
 
-    private static TestCluster withDatabase(
+    /** As {@link #withDatabase(String, Duration, RestartPolicy)}, on such nodes. */
+    static TestCluster withDatabase(
             String name, Duration interval, RestartPolicy restart, Blueprint blueprint) {
         try {
             Path folder = newFolder(name);

@@ -76,6 +76,14 @@ public final class Bmcs implements AutoCloseable {
                 .count();
     }
 
+    /** The level "bmc" that leads to the BMC of that node, as one line of YAML. */
+    public String level(String node) {
+        // ipmi_sim knows cipher suite 3 only.
+        String options = "ip: %s, ipport: %d, username: %s, lanplus: 1, cipher: 3"
+                .formatted(of(node).address(), Bmc.PORT, Bmc.USER);
+        return "{name: bmc, agent: fence_ipmilan, options: {%s}, secrets: {password: %s}}".formatted(options, SECRET);
+    }
+
     /**
      * Writes a fencing.yaml.
      *
@@ -84,16 +92,7 @@ public final class Bmcs implements AutoCloseable {
      */
     public Path file(String powerOnAfter, UnaryOperator<String> wiring) {
         StringBuilder text = new StringBuilder("powerOnAfter: " + powerOnAfter + "\nnodes:\n");
-        // ipmi_sim knows cipher suite 3 only.
-        byNode.keySet()
-                .forEach(node ->
-                        text.append("""
-                  %s:
-                    - name: bmc
-                      agent: fence_ipmilan
-                      options: {ip: %s, ipport: %d, username: %s, lanplus: 1, cipher: 3}
-                      secrets: {password: %s}
-                """.formatted(node, of(wiring.apply(node)).address(), Bmc.PORT, Bmc.USER, SECRET)));
+        byNode.keySet().forEach(node -> text.append("  " + node + ": [" + level(wiring.apply(node)) + "]\n"));
         try {
             return Files.writeString(folder.resolve("fencing.yaml"), text);
         } catch (IOException failed) {

@@ -62,6 +62,11 @@ public final class Chassis implements AutoCloseable {
         Thread.ofPlatform().daemon().name("chassis-" + node).start(this::serve);
     }
 
+    /** The switch for other devices: in its own folder, it takes "get power", "set power 0" and "set power 1". */
+    public Path program() {
+        return folder.resolve(PROGRAM);
+    }
+
     /** Each time that the BMC switched the power off, oldest first. */
     public List<Cut> cuts() {
         return List.copyOf(cuts);
