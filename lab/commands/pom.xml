@@ -12,6 +12,8 @@
   <name>Holdfast: laboratory commands</name>
 
   <properties>
+    <!-- Two test classes at a time: none has a fixed port or folder. -->
+    <forkCount>2</forkCount>
     <launcher.libraries>${project.basedir}/../../services/cli/target/lib</launcher.libraries>
   </properties>
 

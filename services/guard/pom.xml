@@ -11,6 +11,11 @@
   <artifactId>holdfast-guard</artifactId>
   <name>Holdfast: guard</name>
 
+  <properties>
+    <!-- Two test classes at a time: none has a fixed port or folder. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <!-- Nothing else, ever: guard and supervisor must stay tiny. -->
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>

@@ -11,6 +11,11 @@
   <artifactId>holdfast-node</artifactId>
   <name>Holdfast: node</name>
 
+  <properties>
+    <!-- Two test classes at a time: no two listen in the same part of the loopback network. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-schemas</artifactId></dependency>

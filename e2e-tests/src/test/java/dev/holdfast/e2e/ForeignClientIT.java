@@ -36,6 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -163,21 +166,29 @@ class ForeignClientIT {
         /** Keys, headers, ids, summaries and bodies by Python, and every byte by kcat. */
         void readsEveryTopicAsWeDo() throws Exception {
             int written = 0;
-            for (Topic topic : TopicCatalogue.ALL) {
-                List<JsonNode> byPython = lines(programs.run(
-                        example("follow_events.py", "--json", "--from-beginning", "--to-end", "--topic", topic.name())));
-                SortedMap<Long, Raw> byKcat = byKcat(topic, byPython.size());
-                SortedMap<Long, ConsumerRecord<byte[], byte[]>> ours = ours(topic);
-
-                assertThat(byKcat).as("%s by kcat", topic).isEqualTo(upTo(byKcat, ours).entrySet().stream().collect(
-                        Collectors.toMap(Map.Entry::getKey, entry -> Raw.of(entry.getValue()), (one, other) -> one, TreeMap::new)));
-                SortedMap<Long, JsonNode> python = new TreeMap<>();
-                byPython.forEach(record -> python.put(record.get("offset").asLong(), record));
-                assertThat(python.keySet()).as("%s by Python", topic).isEqualTo(upTo(python, ours).keySet());
-                python.forEach((offset, record) -> proveSame(topic, ours.get(offset), record));
-                written += ours.isEmpty() ? 0 : 1;
+            // Each program waits most of its time.
+            try (ExecutorService readers = Executors.newFixedThreadPool(3)) {
+                for (Future<Boolean> hasRecords : TopicCatalogue.ALL.stream().map(topic -> readers.submit(() -> readsAsWeDo(topic))).toList()) {
+                    written += hasRecords.get() ? 1 : 0;
+                }
             }
             assertThat(written).as("topics with records").isGreaterThan(8);
+        }
+
+        /** Returns whether it has records. */
+        private boolean readsAsWeDo(Topic topic) throws Exception {
+            List<JsonNode> byPython = lines(programs.run(
+                    example("follow_events.py", "--json", "--from-beginning", "--to-end", "--topic", topic.name())));
+            SortedMap<Long, Raw> byKcat = byKcat(topic, byPython.size());
+            SortedMap<Long, ConsumerRecord<byte[], byte[]>> ours = ours(topic);
+
+            assertThat(byKcat).as("%s by kcat", topic).isEqualTo(upTo(byKcat, ours).entrySet().stream().collect(
+                    Collectors.toMap(Map.Entry::getKey, entry -> Raw.of(entry.getValue()), (one, other) -> one, TreeMap::new)));
+            SortedMap<Long, JsonNode> python = new TreeMap<>();
+            byPython.forEach(record -> python.put(record.get("offset").asLong(), record));
+            assertThat(python.keySet()).as("%s by Python", topic).isEqualTo(upTo(python, ours).keySet());
+            python.forEach((offset, record) -> proveSame(topic, ours.get(offset), record));
+            return !ours.isEmpty();
         }
 
         /** So many records from the beginning: kcat would wait for ever for a silence on the topic of the beats. */

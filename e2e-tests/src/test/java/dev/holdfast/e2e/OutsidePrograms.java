@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -18,13 +19,14 @@ import org.junit.jupiter.api.Assumptions;
  */
 final class OutsidePrograms {
 
+    private static final Optional<String> PYTHON = python();
     private static final Path EXAMPLES = Path.of("..", "infra", "examples").toAbsolutePath().normalize();
     private static final String IN_VIEW_OF = "mount --bind \"$0\" /etc/hosts && exec \"$@\"";
     private static final int LIMIT_S = 180;
 
     private final Path folder;
     private final Path hosts;
-    private int runs;
+    private final AtomicInteger runs = new AtomicInteger();
 
     /**
      * @param folder where what they write is kept
@@ -37,7 +39,7 @@ final class OutsidePrograms {
 
     /** Skips a test, with the reason and the remedy, where one of them is missing. */
     static void orSkip() {
-        Assumptions.assumeTrue(python().isPresent(),
+        Assumptions.assumeTrue(PYTHON.isPresent(),
                 "no Python here that has confluent_kafka and avro; infra/ci/prepare installs them (apt-get install "
                         + "python3-confluent-kafka python3-avro)");
         Assumptions.assumeTrue(answers("kcat", "-V"),
@@ -60,7 +62,7 @@ final class OutsidePrograms {
 
     /** One of the examples. */
     static List<String> example(String name, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(python().orElseThrow(), EXAMPLES.resolve(name).toString()));
+        List<String> command = new ArrayList<>(List.of(PYTHON.orElseThrow(), EXAMPLES.resolve(name).toString()));
         command.addAll(Arrays.asList(arguments));
         return command;
     }
@@ -93,9 +95,9 @@ final class OutsidePrograms {
     }
 
     Running start(List<String> command) throws IOException {
-        runs++;
-        Path written = folder.resolve("outside-" + runs + ".out");
-        Path complaints = folder.resolve("outside-" + runs + ".err");
+        int run = runs.incrementAndGet();
+        Path written = folder.resolve("outside-" + run + ".out");
+        Path complaints = folder.resolve("outside-" + run + ".err");
         ProcessBuilder builder = new ProcessBuilder(command(hosts, command))
                 .redirectOutput(written.toFile())
                 .redirectError(complaints.toFile());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
-import dev.holdfast.node.init.FreeNet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class BrokerPropertiesTest {
         ClusterConfig cluster = new ClusterConfig(
                 "test",
                 Uuid.randomUuid().toString(),
-                FreeNet.first(voters.size()),
+                new Net("127.77"),
                 voters,
                 "fast",
                 Optional.empty(),

@@ -8,7 +8,6 @@ import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.node.Processes;
-import dev.holdfast.node.init.FreeNet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -102,7 +101,7 @@ class LinksMemoryTest {
         final ClusterFolder folder = new ClusterFolder(root);
         final ServerSocketChannel receiver = ServerSocketChannel.open();
         final Process links;
-        private final Net net = FreeNet.first(3);
+        private final Net net = new Net("127.98");
         private final Processes processes = new Processes(folder);
         private final List<SocketChannel> open = new ArrayList<>();
 
