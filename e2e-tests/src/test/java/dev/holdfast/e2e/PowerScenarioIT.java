@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scenarios of power fencing on real processes, with the real fence_ipmilan and fence_apc_snmp. In this order, each level is tested once. */
+/** The scenarios of power fencing on real processes, with real agents. In this order, each level is tested once. */
 @Tag("bench")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
