@@ -64,6 +64,8 @@
     <excludedGroups>long,bench</excludedGroups>
     <!-- Tests live too briefly for the optimising compiler. A module whose tests compute for long empties this. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- The forkCount of modules whose test classes can run side by side. -->
+    <test.forks>2</test.forks>
     <!-- infra/ci/slowest looks only at the reports of this build. -->
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
   </properties>
@@ -162,7 +164,7 @@
     </profile>
     <profile>
       <id>bench</id>
-      <properties><groups>bench</groups><excludedGroups/></properties>
+      <properties><groups>bench</groups><excludedGroups/><test.forks>1</test.forks></properties>
     </profile>
     <profile>
       <!-- Whoever names a test wants it to run, whatever its tag. -->
@@ -173,7 +175,7 @@
     <profile>
       <id>named-integration-test</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><excludedGroups/></properties>
+      <properties><excludedGroups/><test.forks>1</test.forks></properties>
     </profile>
   </profiles>
 

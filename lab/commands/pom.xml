@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Two test classes at a time: none has a fixed port or folder. -->
-    <forkCount>2</forkCount>
+    <forkCount>${test.forks}</forkCount>
     <launcher.libraries>${project.basedir}/../../services/cli/target/lib</launcher.libraries>
   </properties>
 

@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Two test classes at a time: none has a fixed port or folder. -->
-    <forkCount>2</forkCount>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>

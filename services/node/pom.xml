@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Two test classes at a time: no two listen in the same part of the loopback network. -->
-    <forkCount>2</forkCount>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>
