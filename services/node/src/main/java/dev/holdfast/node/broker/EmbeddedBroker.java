@@ -24,6 +24,7 @@ import org.apache.kafka.metadata.ControllerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.server.ServerSocketFactory;
+import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -57,6 +58,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      */
     public EmbeddedBroker(NodeConfig config, NodeFolder folder, Consumer<BrokerFault> onFault) {
         surfaceFaults(onFault);
+        MeterTicks.batch(KafkaYammerMetrics.defaultRegistry());
         this.node = config;
         this.config = KafkaConfig.fromProps(BrokerProperties.of(config, folder), false);
         var storage = KafkaRaftServer.initializeLogDirs(this.config, LoggerFactory.getLogger(EmbeddedBroker.class), "");
