@@ -2,13 +2,13 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.recovery.machine.HardwareVirtualization;
+import dev.holdfast.recovery.machine.QemuProgram;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,11 +26,9 @@ final class HostWatch implements AutoCloseable {
     /** Somebody who adds a bridge or installs QEMU waits no longer. */
     private static final Duration EVERY = Duration.ofSeconds(30);
 
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(5);
-    private static final String QEMU = "qemu-system-x86_64";
-    private static final Pattern VERSION = Pattern.compile("version ([0-9]+\\.[0-9]+)");
     private static final Pattern MEMORY = Pattern.compile("MemTotal: *([0-9]+) kB");
 
+    private final QemuVersion qemu = new QemuVersion();
     private final Thread thread = Thread.ofPlatform().daemon().name("host-watch").start(this::watch);
     private final InterfaceWatch interfaces = new InterfaceWatch();
     private volatile MachineHost newest;
@@ -70,24 +68,9 @@ final class HostWatch implements AutoCloseable {
     }
 
     /** Its version; null if there is none. */
-    static String qemu() throws InterruptedException {
-        Process process;
-        try {
-            process = new ProcessBuilder(QEMU, "--version").redirectErrorStream(true).start();
-        } catch (IOException notThere) {
-            return null;
-        }
-        try {
-            if (!process.waitFor(ANSWERS_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                return null;
-            }
-            Matcher version = VERSION.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-            return version.find() ? version.group(1) : null;
-        } catch (IOException unreadable) {
-            return null;
-        } finally {
-            process.destroyForcibly();
-        }
+    private String qemu() throws InterruptedException {
+        Optional<QemuProgram> program = QemuProgram.find();
+        return program.isEmpty() ? null : qemu.of(program.get().path());
     }
 
     private static long memory() throws IOException {

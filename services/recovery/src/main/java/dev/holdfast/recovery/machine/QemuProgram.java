@@ -44,7 +44,7 @@ public final class QemuProgram {
                 .map(QemuProgram::new);
     }
 
-    Path path() {
+    public Path path() {
         return program;
     }
 
