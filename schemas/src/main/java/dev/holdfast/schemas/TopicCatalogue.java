@@ -78,12 +78,12 @@ public final class TopicCatalogue {
 
     public static final Topic GUEST_REPORTS = new Topic(
             "guest.reports",
-            "the guest",
+            "the guest; the node for a ReadinessReport",
             "the recovery service of each node",
-            "What became of guests: started, stopped, start or stop failed, and whether the service answers.",
+            "What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests a node could start.",
             false,
             false,
-            List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth"),
+            List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth", "GuestAlive", "ReadinessReport"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 
@@ -129,7 +129,8 @@ public final class TopicCatalogue {
             false,
             List.of("SnapshotTaken", "SnapshotDropped", "Replicated", "ReplicationFailed", "ReplicaPromoted",
                     "PromoteFailed", "SetAsideDone", "SetAsideFailed", "DropAsideDone", "DropAsideFailed",
-                    "TransferUnderWay", "BackupUnderWay", "BackupMade", "BackupFailed", "BackupProven", "ProofFailed"),
+                    "TransferUnderWay", "BackupUnderWay", "BackupMade", "BackupFailed", "BackupProven", "ProofFailed",
+                    "BackupTimeReached"),
             Duration.ofDays(7),
             byWriter(all(), INPUT_BYTES));
 

@@ -14,6 +14,7 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
@@ -29,7 +30,7 @@ final class RecordTypes {
     static final List<Class<?>> ALL = Stream.of(
                     NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, GuestSpecChange.class, OperatorCommand.class,
                     GuestEvent.GuestCommand.class, GuestReport.class, FenceEvent.PowerOrder.class, FenceReport.class,
-                    AlertReport.class, FenceCheck.class, PowerOnReport.class,
+                    AlertReport.class, ReadinessReport.class, FenceCheck.class, PowerOnReport.class,
                     GuestEvent.ReplicaCommand.class, ReplicaReport.class, BackupReport.class, Decision.class, ClusterView.class,
                     Progress.class, JournalHead.class, NodeState.class, GuestState.class, JournalEntry.class, DeadLetter.class)
             .flatMap(RecordTypes::records)

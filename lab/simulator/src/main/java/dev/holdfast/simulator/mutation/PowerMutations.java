@@ -101,7 +101,8 @@ final class PowerMutations {
                 node.replaced(),
                 node.fencing(),
                 node.roles(),
-                node.watchdog());
+                node.watchdog(),
+                node.readiness());
     }
 
     static Parts cutWhileFrozen() {

@@ -57,7 +57,7 @@ final class FollowedRequest {
             case BackupEvent.ProofFiled filed -> endIf(filed.commandId(), event);
             case BackupEvent.BackupRequestGivenUp givenUp -> endIf(givenUp.commandId(), event);
             case BackupEvent.BackupRulesFailed failed -> say(failed.summary());
-            case BackupEvent.BackupRequested _, BackupEvent.BackupLate _ -> {}
+            case BackupEvent.BackupRequested _, BackupEvent.BackupLate _, BackupEvent.BackupTimeNoted _ -> {}
         }
     }
 

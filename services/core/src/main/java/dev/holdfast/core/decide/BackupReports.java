@@ -39,6 +39,7 @@ final class BackupReports {
         String name = guest.name();
         boolean makes = order.kind() == BackupOrder.Kind.MAKE;
         switch (report) {
+            case BackupReport.BackupTimeReached _ -> {}
             case BackupReport.BackupUnderWay underWay ->
                 turn.observe(state -> BackupObservation.underWay(state, name, bounded(underWay.progress())));
             case BackupReport.BackupMade made when makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, made));

@@ -4,6 +4,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.Move;
@@ -37,7 +38,8 @@ record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<S
                 ranked.add(node);
             }
         }
-        ranked.sort(untriedFirst(guest)
+        ranked.sort(ReadinessRules.readyFirst(state, guest)
+                .thenComparing(untriedFirst(guest))
                 .thenComparing(byFreshness(guest))
                 .thenComparing(askedFirst(guest))
                 .thenComparing(byPreference(state, guest)));
@@ -89,7 +91,14 @@ record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<S
         if (refusal != null) {
             return refusal;
         }
-        return guest.replicas().containsKey(node) ? null : node + " holds no replica";
+        if (!guest.replicas().containsKey(node)) {
+            return node + " holds no replica";
+        }
+        return runsOnLiveNode(state, guest) ? ReadinessRules.lack(state, guest, node) : null;
+    }
+
+    private static boolean runsOnLiveNode(ClusterState state, GuestState guest) {
+        return guest.phase() instanceof GuestPhase.Running running && state.node(running.runner().node()).isLive();
     }
 
     /** Why the node takes no guest, or not this one; null if it does. */

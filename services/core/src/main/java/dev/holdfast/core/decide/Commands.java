@@ -3,6 +3,7 @@ package dev.holdfast.core.decide;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
@@ -33,6 +34,8 @@ final class Commands {
                 answer(turn, command, AttentionCommands.answer(turn, command, request));
             case OperatorCommand.BackupCommand request ->
                 onGuest(turn, command, request.guest(), (t, guest) -> BackupRequests.answer(t, guest, command));
+            case OperatorCommand.GuestMaintenanceRequest request ->
+                onGuest(turn, command, request.guest(), (t, guest) -> GuestMaintenance.answer(t, guest, command));
             case OperatorCommand.FenceRequest request ->
                 onNode(turn, command, request.node(), (t, node) -> FenceCommands.answer(t, node, command));
             case OperatorCommand.TestWatchdog test ->
@@ -131,7 +134,9 @@ final class Commands {
         }
         boolean failedUnseen = guest.requested() == RequestedState.IGNORED
                 && guest.phase() instanceof GuestPhase.Running running
-                && !running.answering();
+                && !running.answering()
+                && guest.supervised().alive() == null
+                && guest.supervised().maintenance() == null;
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.STARTED));
         if (failedUnseen) {
             stopAgain(turn, guest, true, "it did not answer while it was ignored");
@@ -171,6 +176,10 @@ final class Commands {
     }
 
     private static Answer clear(Turn turn, GuestState guest) {
+        if (!(guest.phase() instanceof GuestPhase.Errored) && guest.supervised().keepsRestarting(turn.state().clock().now())) {
+            turn.decide(Rule.OPERATOR, new SupervisionEvent.RestartsForgotten(guest.name()));
+            return Answer.yes(guest.name() + "'s restarts are forgotten");
+        }
         if (!(guest.phase() instanceof GuestPhase.Errored)) {
             return Answer.no(guest.name() + " is not in error");
         }

@@ -6,6 +6,9 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.SupervisionEvent;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Incarnation;
@@ -33,10 +36,17 @@ final class Fencing implements Stage {
         switch (turn.input().body()) {
             case GuestReport.GuestStopped stopped -> {
                 confirmStart(turn, stopped);
-                dischargeReported(turn, stopped, endingOf(turn, stopped), stopped.summary());
+                boolean shutDown = stopped.shutDown() && !stopped.asked() && Rules.areCurrent(turn.state());
+                if (dischargeReported(turn, stopped, shutDown ? Ending.ASKED : endingOf(turn, stopped), stopped.summary()) && shutDown) {
+                    afterShutdown(turn, turn.state().guests().get(stopped.guest()), stopped.node());
+                }
             }
-            case GuestReport.StartFailed failed -> dischargeReported(
-                    turn, failed, failed.refused() ? Ending.REFUSED : Ending.FAILED, failed.summary());
+            case GuestReport.StartFailed failed -> {
+                boolean discharged = dischargeReported(turn, failed, failed.refused() ? Ending.REFUSED : Ending.FAILED, failed.summary());
+                if (discharged && failed.unready() && Rules.areCurrent(turn.state())) {
+                    ReadinessRules.passOver(turn, failed.guest(), failed.node());
+                }
+            }
             case OperatorCommand command -> onCommand(turn, command);
             default -> { }
         }
@@ -59,14 +69,28 @@ final class Fencing implements Stage {
         }
     }
 
-    private static void dischargeReported(Turn turn, GuestReport report, Ending ending, String proof) {
+    /** An orderly shutdown from inside is no failure. */
+    private static void afterShutdown(Turn turn, GuestState guest, String node) {
+        if (guest.isWanted()) {
+            boolean stays = guest.spec().restart().onShutdown() == RestartPolicy.OnShutdown.STAY;
+            turn.decide(Rule.RESTART_POLICY, new SupervisionEvent.GuestShutDown(guest.name(), node, stays));
+            if (stays) {
+                turn.decide(Rule.RESTART_POLICY, new GuestEvent.GuestRequested(guest.name(), RequestedState.STOPPED));
+            }
+        }
+    }
+
+    /** False if the report is about no possible runner. */
+    private static boolean dischargeReported(Turn turn, GuestReport report, Ending ending, String proof) {
         GuestState guest = turn.state().guests().get(report.guest());
         Runner runner = new Runner(report.node(), report.incarnation(), report.epoch());
         if (guest != null && guest.runners().contains(runner)) {
             Duration sentAt = turn.state().node(report.node()).sentAt();
             turn.decide(Rule.R8_POSSIBLE_RUNNERS, new GuestEvent.RunnerDischarged(
                     guest.name(), runner, ending, sentAt, report.at(), proof));
+            return true;
         }
+        return false;
     }
 
     private static Ending endingOf(Turn turn, GuestReport.GuestStopped stopped) {

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.node.Runner;
@@ -24,6 +25,7 @@ final class GuestReports {
         switch (report) {
             case GuestReport.GuestStarted started -> onStarted(turn, guest, runner);
             case GuestReport.GuestHealth health -> onHealth(turn, guest, runner, health);
+            case GuestReport.GuestAlive alive -> onAlive(turn, guest, runner, alive);
             // These two are discharged, if they named a possible runner, by the stage before.
             case GuestReport.GuestStopped stopped -> { }
             case GuestReport.StartFailed failed when failed.isOfOlderVolume() -> onOlderVolume(turn, guest, failed);
@@ -39,6 +41,13 @@ final class GuestReports {
         }
     }
 
+    private static void onAlive(Turn turn, GuestState guest, Runner runner, GuestReport.GuestAlive alive) {
+        if (guest.phase() instanceof GuestPhase.Running running && running.runner().equals(runner)) {
+            turn.decide(Rule.PROBE, new SupervisionEvent.ProbeExcused(
+                    guest.name(), runner.node(), runner.epoch(), alive.sign(), StoredText.masked(alive.detail())));
+        }
+    }
+
     private static void onHealth(Turn turn, GuestState guest, Runner runner, GuestReport.GuestHealth health) {
         boolean current = guest.phase() instanceof GuestPhase.Running running && running.runner().equals(runner);
         if (!current) {
@@ -47,7 +56,7 @@ final class GuestReports {
         if (!health.answering()) {
             turn.decide(Rule.PROBE, new GuestEvent.GuestUnanswering(
                     guest.name(), runner.node(), runner.epoch(), health.detail()));
-            if (guest.requested() != RequestedState.IGNORED) {
+            if (guest.requested() != RequestedState.IGNORED && guest.supervised().maintenance() == null) {
                 turn.decide(Rule.RESTART_POLICY, new GuestEvent.StopGuest(
                         guest.name(), runner.epoch(), runner.node(), runner.incarnation(), true,
                         "it does not answer: " + health.detail()));

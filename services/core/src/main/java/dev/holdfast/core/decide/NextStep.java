@@ -25,7 +25,7 @@ final class NextStep {
 
     /** Takes one step. False if there is none to take now. */
     static boolean take(Turn turn, GuestState guest) {
-        return switch (guest.phase()) {
+        return GuestMaintenance.expire(turn, guest) || switch (guest.phase()) {
             case GuestPhase.Idle idle -> whenIdle(turn, guest);
             case GuestPhase.Promoting p -> voidIfFound(turn, guest, p.node())
                     || voidUnlessActing(turn, guest, p.node(), isActing(turn, p));
@@ -35,7 +35,7 @@ final class NextStep {
             case GuestPhase.Running running -> whenRunning(turn, guest, running);
             case GuestPhase.Starting starting -> false;
             case GuestPhase.Stopping stopping -> false;
-            case GuestPhase.Errored errored -> forgetIfRemoving(turn, guest);
+            case GuestPhase.Errored errored -> forgetIfRemoving(turn, guest) || ErrorRetries.take(turn, guest, errored);
         };
     }
 
@@ -217,6 +217,7 @@ final class NextStep {
         ClusterState state = turn.state();
         boolean settled = guest.spec().nodes().failback()
                 && running.answering()
+                && guest.supervised().maintenance() == null
                 && state.frozen() == null
                 && !state.suspended()
                 && running.since().hasPassed(BEFORE_FAILBACK, state.nodes());

@@ -8,6 +8,7 @@ import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.ClusterState;
@@ -36,6 +37,7 @@ final class Placement implements Stage {
             case Tombstone tombstone -> onTombstone(turn, tombstone);
             case OperatorCommand command -> Commands.answer(turn, command);
             case GuestReport report -> GuestReports.take(turn, report);
+            case ReadinessReport report -> ReadinessRules.take(turn, report);
             case ReplicaReport report -> ReplicaReports.take(turn, report);
             default -> { }
         }

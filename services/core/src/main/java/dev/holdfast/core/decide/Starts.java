@@ -133,7 +133,9 @@ final class Starts {
                     guest.name(), new Move(byPeople ? Move.Purpose.DRAIN : Move.Purpose.EVACUATION, null)));
             return true;
         }
-        return Pools.leaveStanding(turn, guest, writer) || start(turn, guest, writer, false);
+        return Pools.leaveStanding(turn, guest, writer)
+                || ReadinessRules.leave(turn, guest, writer)
+                || start(turn, guest, writer, false);
     }
 
     /** Of the last writer's own volume that is asked for one reason alone: it is older than a copy elsewhere. */

@@ -6,6 +6,7 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupRequest;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
+import java.time.Instant;
 
 /** A decision about a guest's backups. None changes what runs where. */
 public sealed interface BackupEvent extends GuestEvent {
@@ -105,6 +106,14 @@ public sealed interface BackupEvent extends GuestEvent {
         @Override
         public String summary() {
             return "the backups of " + guest + " rest for an hour after an internal error (" + reason + ")";
+        }
+    }
+
+    /** The time of day of the guest's backup has come. */
+    record BackupTimeNoted(String guest, Instant time) implements BackupEvent {
+        @Override
+        public String summary() {
+            return "the backup of " + guest + " is due since " + time;
         }
     }
 }

@@ -19,7 +19,7 @@ public sealed interface GuestEvent extends Event
                 GuestEvent.FinalSnapshotKnown, GuestEvent.PromotionCompleted, GuestEvent.AttemptVoid, GuestEvent.StartConfirmed,
                 GuestEvent.RunnerDischarged, GuestEvent.RunnerFound, GuestEvent.GuestAnswering, GuestEvent.GuestUnanswering,
                 GuestEvent.GuestRecovered, GuestEvent.GuestErrored, GuestEvent.ErrorCleared, GuestEvent.LossAccepted,
-                GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent {
+                GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent, SupervisionEvent {
 
     String guest();
 

@@ -1,8 +1,10 @@
 package dev.holdfast.core.event;
 
+import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -12,7 +14,7 @@ public sealed interface NodeEvent extends Event
         permits NodeEvent.NodeJoined, NodeEvent.NodeLapsed, NodeEvent.NodeSuspected, NodeEvent.ImpersonationRejected,
                 NodeEvent.SuspicionCleared, NodeEvent.NodeFenced, NodeEvent.NodeDraining, NodeEvent.MaintenanceBegun,
                 NodeEvent.MaintenanceEnded, NodeEvent.NodeShuttingDown, NodeEvent.PoolChanged, NodeEvent.NodeReplaced,
-                NodeEvent.BeatRefused, FenceEvent, RoleEvent, WatchdogEvent {
+                NodeEvent.BeatRefused, NodeEvent.NodeChecked, FenceEvent, RoleEvent, WatchdogEvent {
 
     String node();
 
@@ -182,6 +184,14 @@ public sealed interface NodeEvent extends Event
         @Override
         public String summary() {
             return "heartbeat of " + node + "/" + incarnation + " refused: " + reason;
+        }
+    }
+
+    /** The node has checked for the first time in this incarnation which guests it can start, or has other memory for machines. */
+    record NodeChecked(String node, NodeReadiness readiness) implements NodeEvent {
+        @Override
+        public String summary() {
+            return node + " checked which guests it can start; it has " + ByteSizeText.of(readiness.memoryBytes()) + " for machines";
         }
     }
 }

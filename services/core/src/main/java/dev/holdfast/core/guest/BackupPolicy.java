@@ -9,8 +9,10 @@ import java.time.Duration;
  * @param every log time from one backup to the next, 10 s to 366 days
  * @param keep what thinning at the target keeps
  * @param prove log time from one test restore to the next, 10 s to 366 days; {@code null} means never
+ * @param at time of day of a backup, as 02:30; {@code null} means any time
+ * @param zone time zone of that time
  */
-public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove) {
+public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove, String at, String zone) {
 
     public static final Duration DEFAULT_EVERY = Duration.ofHours(24);
     public static final Duration DEFAULT_PROVE = Duration.ofDays(7);
@@ -27,5 +29,10 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
             checks.between("prove", prove, SHORTEST, LONGEST);
         }
         checks.refuseIfAny();
+    }
+
+    /** One without a time of day. */
+    public BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove) {
+        this(to, every, keep, prove, null, null);
     }
 }

@@ -16,9 +16,11 @@ import java.util.List;
  * @param agent        whether qemu-guest-agent runs in it
  * @param clock        what its hardware clock shows
  * @param accelerator  who executes its instructions
+ * @param freeze       whether its agent, if it has one, freezes its file systems for a snapshot
  */
 public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, Firmware firmware, List<MachineDisk> disks,
-                          List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator) {
+                          List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator,
+                          boolean freeze) {
 
     /** What boots a machine. */
     public enum Firmware { BIOS, UEFI }
@@ -39,5 +41,11 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
                 .given("firmware", firmware).given("clock", clock).given("accelerator", accelerator);
         MachineRules.parts(checks, cpu, type, disks, network);
         checks.refuseIfAny();
+    }
+
+    /** One whose agent freezes it for a snapshot. */
+    public MachineSpec(long memoryBytes, int cpus, String cpu, String type, Firmware firmware, List<MachineDisk> disks,
+                       List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator) {
+        this(memoryBytes, cpus, cpu, type, firmware, disks, network, agent, clock, accelerator, true);
     }
 }

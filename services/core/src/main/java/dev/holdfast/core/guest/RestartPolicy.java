@@ -11,9 +11,18 @@ import java.time.Duration;
  * @param maxBackOff       the wait never grows beyond this, backOff to 1 h
  * @param maxRelocations   relocations within {@code relocationWindow}, 0 to 100
  * @param relocationWindow relocations longer ago are forgotten, window to 30 days
+ * @param onShutdown       what follows an orderly shutdown from inside
+ * @param retryError       wait before an error that came from crashes is tried again, doubled for each retry that follows, 1 s to
+ *                         15 m; zero means never
  */
 public record RestartPolicy(int maxRestarts, Duration window, Duration backOff, Duration maxBackOff,
-                            int maxRelocations, Duration relocationWindow) {
+                            int maxRelocations, Duration relocationWindow, OnShutdown onShutdown, Duration retryError) {
+
+    /** What follows an orderly shutdown from inside: another start, or the guest counts as stopped. */
+    public enum OnShutdown { START, STAY }
+
+    /** No retry of an error waits longer. */
+    public static final Duration LONGEST_RETRY = Duration.ofMinutes(15);
 
     /** 3 restarts in 10 m after 1, 2 and 4 s, then at most 1 relocation in 1 h. */
     public static final RestartPolicy DEFAULT = new RestartPolicy(
@@ -28,6 +37,25 @@ public record RestartPolicy(int maxRestarts, Duration window, Duration backOff, 
                 .between("maxRelocations", maxRelocations, 0, 100)
                 .between("relocationWindow", relocationWindow, window == null ? Duration.ZERO : window,
                         Duration.ofDays(30))
+                .given("onShutdown", onShutdown)
+                .between("retryError", retryError, Duration.ZERO.equals(retryError) ? Duration.ZERO : Duration.ofSeconds(1), LONGEST_RETRY)
                 .refuseIfAny();
+    }
+
+    /** One that starts a guest again after a shutdown, and retries an error after a minute. */
+    public RestartPolicy(int maxRestarts, Duration window, Duration backOff, Duration maxBackOff, int maxRelocations,
+                         Duration relocationWindow) {
+        this(maxRestarts, window, backOff, maxBackOff, maxRelocations, relocationWindow, OnShutdown.START, Duration.ofMinutes(1));
+    }
+
+    /** The same with other answers to a shutdown and to an error. */
+    public RestartPolicy with(OnShutdown afterShutdown, Duration firstRetry) {
+        return new RestartPolicy(maxRestarts, window, backOff, maxBackOff, maxRelocations, relocationWindow, afterShutdown, firstRetry);
+    }
+
+    /** The wait before an error is tried again, after so many retries; zero for never. */
+    public Duration retryAfter(int retries) {
+        Duration doubled = retryError.multipliedBy(1L << Math.min(retries, 20));
+        return doubled.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : doubled;
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.node.Incarnation;
+import java.time.Instant;
 
 /** What became of a {@link BackupOrder}, on {@code replica.reports} under the guest's name. */
 public sealed interface BackupReport extends Message {
@@ -61,6 +62,19 @@ public sealed interface BackupReport extends Message {
         @Override
         public String summary() {
             return node + " did not prove a backup of " + guest + ": " + proof.detail();
+        }
+    }
+
+    /** By the node's calendar, the time of day of the guest's backup has come. It answers no order. */
+    record BackupTimeReached(String guest, String node, Incarnation incarnation, Instant time) implements BackupReport {
+        @Override
+        public long order() {
+            return 0;
+        }
+
+        @Override
+        public String summary() {
+            return node + " says that the backup of " + guest + " is due since " + time;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.message;
 
+import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 
@@ -31,11 +32,24 @@ public sealed interface GuestReport extends Message {
      *
      * @param asked true after a StopGuest, false if the guest ended by itself
      * @param silentFor how long before that it had answered last; null if that is not known
+     * @param shutDown true if it was shut down from inside, in an orderly way
      */
     record GuestStopped(
             String guest, long epoch, String node, Incarnation incarnation, Duration at, boolean asked, String detail,
-            Duration silentFor)
+            Duration silentFor, boolean shutDown)
             implements GuestReport {
+
+        /** One that was not shut down from inside. */
+        public GuestStopped(
+                String guest, long epoch, String node, Incarnation incarnation, Duration at, boolean asked, String detail,
+                Duration silentFor) {
+            this(guest, epoch, node, incarnation, at, asked, detail, silentFor, false);
+        }
+
+        /** The same of a guest that was shut down from inside. */
+        public GuestStopped afterShutdown() {
+            return new GuestStopped(guest, epoch, node, incarnation, at, asked, detail, silentFor, true);
+        }
 
         /** Of which nobody knows when it answered last. */
         public GuestStopped(
@@ -45,7 +59,7 @@ public sealed interface GuestReport extends Message {
 
         /** The same of a guest that had answered so long before; null if that is not known. */
         public GuestStopped afterSilence(Duration since) {
-            return new GuestStopped(guest, epoch, node, incarnation, at, asked, detail, since);
+            return new GuestStopped(guest, epoch, node, incarnation, at, asked, detail, since, shutDown);
         }
 
         /** Stored as {@code RunnerDischarged.proof}. Replay compares it: never reword it. */
@@ -62,13 +76,26 @@ public sealed interface GuestReport extends Message {
      * @param refused true if the node would not even try, as without a lease; false if the guest would not start
      * @param noVolume true if the start needed the guest's live volume, and this node's storage holds none
      * @param reason begins with {@link #OLDER_VOLUME} if a copy elsewhere is newer than the volume there
+     * @param unready true if this node lacks something that the guest needs: another node may start it
      */
     record StartFailed(
             String guest, long epoch, String node, Incarnation incarnation, Duration at, boolean refused,
-            boolean noVolume, String reason)
+            boolean noVolume, String reason, boolean unready)
             implements GuestReport {
 
         public static final String OLDER_VOLUME = "older volume: ";
+
+        /** One that says nothing of what the node lacks. */
+        public StartFailed(
+                String guest, long epoch, String node, Incarnation incarnation, Duration at, boolean refused,
+                boolean noVolume, String reason) {
+            this(guest, epoch, node, incarnation, at, refused, noVolume, reason, false);
+        }
+
+        /** The same of a node that lacks something. */
+        public StartFailed asUnready() {
+            return new StartFailed(guest, epoch, node, incarnation, at, refused, noVolume, reason, true);
+        }
 
         /** Whether the node's disk has gone back: a copy elsewhere is newer than the volume that the guest left there. */
         public boolean isOfOlderVolume() {
@@ -111,6 +138,16 @@ public sealed interface GuestReport extends Message {
         @Override
         public String summary() {
             return guest + (answering ? " answers on " : " does not answer on ") + node + ": " + detail;
+        }
+    }
+
+    /** The guest does not answer its probe, but lives. The next {@link GuestHealth} ends this. */
+    record GuestAlive(String guest, long epoch, String node, Incarnation incarnation, Duration at, LifeSign sign, String detail)
+            implements GuestReport {
+
+        @Override
+        public String summary() {
+            return guest + " lives on " + node + " without answering its probe: " + detail;
         }
     }
 }

@@ -158,6 +158,27 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
         }
     }
 
+    /** What is asked about the work of a person on a guest. */
+    public sealed interface GuestMaintenanceRequest extends Request {
+
+        String guest();
+
+        @Override
+        default String target() {
+            return guest();
+        }
+    }
+
+    /**
+     * A person works on the guest: its probe only reports. The loss of its node is still failed over.
+     *
+     * @param duration log time after which it ends by itself, 1 s to 7 days
+     */
+    public record BeginGuestMaintenance(String guest, Duration duration) implements GuestMaintenanceRequest {}
+
+    /** The guest's probe counts again. */
+    public record EndGuestMaintenance(String guest) implements GuestMaintenanceRequest {}
+
     /** What is asked about a guest's backups. It changes nothing of what runs where. */
     public sealed interface BackupCommand extends Request {
 

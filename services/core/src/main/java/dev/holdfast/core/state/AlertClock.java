@@ -6,7 +6,8 @@ import java.util.Map;
 
 /**
  * Log time for alerts, claims and backups, which must go on for months while voters restart. It moves in steps, by what the
- * K-th fastest voter's clock has moved since the last step. Nothing is ever fenced or started by it.
+ * K-th fastest voter's clock has moved since the last step. It also ends maintenance and the wait
+ * of a guest in error, but never proves that something does not run.
  *
  * @param now log time that was counted
  * @param marks per voter, up to which reading of its witness clock time was counted

@@ -77,6 +77,11 @@ public record Attempts(int failures, int relocations, Collection<String> tried, 
         return new Attempts(failedThere ? 0 : failures, relocations, more, backOff, since);
     }
 
+    /** After that node got what it lacked. */
+    Attempts forgiving(String node) {
+        return new Attempts(failures, relocations, tried.stream().filter(other -> !other.equals(node)).toList(), backOff, since);
+    }
+
     /** All failures on all nodes that still count, as far as the restarts that a node allows tell. */
     public int inAll(RestartPolicy policy) {
         return failures + relocations * (policy.maxRestarts() + 1);

@@ -61,6 +61,7 @@ final class BackupFold {
                 ended(edit, null, now);
             }
             case BackupEvent.BackupWaiting e -> edit.waiting = e.reason();
+            case BackupEvent.BackupTimeNoted _ -> {}
             case BackupEvent.BackupLate _ -> edit.late = true;
             case BackupEvent.BackupFiled e -> {
                 made(edit, e);

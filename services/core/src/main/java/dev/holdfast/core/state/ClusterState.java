@@ -130,7 +130,17 @@ public record ClusterState(
     /** Whether rules about the power, the roles or the watchdog of a node read the clock. Once true, it stays so. */
     public boolean hasNodeTimers() {
         for (NodeState node : nodes.values()) {
-            if (node.fencing() != null || node.roles() != null || node.watchdog() != null) {
+            if (node.fencing() != null || node.roles() != null || node.watchdog() != null || node.readiness() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a node has reported its readiness. Once true, it stays so. See {@code core.decide.Rules}. */
+    public boolean hasCurrentRules() {
+        for (NodeState node : nodes.values()) {
+            if (node.readiness() != null) {
                 return true;
             }
         }

@@ -98,6 +98,7 @@ public final class Fold {
             case NodeEvent.NodeReplaced replaced -> GuestFold.withoutCopiesOn(state, node.name())
                     .withNode(node.withReplaced(new Replaced(replaced.machine(), replaced.boot())));
             case NodeEvent.BeatRefused refused -> state.withNode(node.withRefused(refused.incarnation()));
+            case NodeEvent.NodeChecked checked -> state.withNode(node.withReadiness(checked.readiness()));
             case NodeEvent.ImpersonationRejected rejected -> state;
             case FenceEvent power -> FenceFold.apply(state, power);
             case RoleEvent role -> RoleFold.apply(state, role);

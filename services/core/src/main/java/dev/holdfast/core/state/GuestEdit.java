@@ -34,6 +34,7 @@ final class GuestEdit {
     boolean lossAccepted;
     Replication replication;
     Backups backups;
+    Supervision supervision;
 
     GuestEdit(GuestState from) {
         name = from.name();
@@ -57,12 +58,13 @@ final class GuestEdit {
         lossAccepted = from.lossAccepted();
         replication = from.replication();
         backups = from.backups();
+        supervision = from.supervised();
     }
 
     GuestState done() {
         return new GuestState(
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups);
+                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision);
     }
 }

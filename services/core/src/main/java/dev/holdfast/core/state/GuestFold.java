@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.node.Runner;
@@ -29,6 +30,7 @@ final class GuestFold {
             throw new IllegalStateException("no guest '" + event.guest() + "' to apply to: " + event.summary());
         }
         GuestEdit edit = guest.edit();
+        SupervisionFold.apply(state, edit, event);
         ClusterState next = change(state, edit, event);
         return next.withGuest(edit.done());
     }
@@ -41,6 +43,7 @@ final class GuestFold {
         GuestState known = state.guests().get(event.guest());
         GuestEdit edit = (known == null ? GuestState.declared(event.spec()) : known).edit();
         edit.backups = BackupFold.declared(edit.backups, edit.spec.backup(), event.spec().backup(), state.clock().now());
+        SupervisionFold.apply(state, edit, event);
         edit.spec = event.spec();
         if (edit.requested != event.spec().requestedState()) {
             request(edit, event.spec().requestedState());
@@ -96,6 +99,7 @@ final class GuestFold {
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());
             case BackupEvent e -> edit.backups = BackupFold.apply(edit.backups, e, state.clock().now());
+            case SupervisionEvent e -> { }
             case GuestEvent.ReplicateNow e -> { }
             case GuestEvent.HoldReplication e -> { }
             case GuestEvent.DropAside e -> edit.replication = edit.replication.withBranches(branch ->
@@ -223,6 +227,7 @@ final class GuestFold {
             edit.liveCopies.remove(node);
             edit.asideAsked = Sorted.without(edit.asideAsked, node);
             edit.replication = edit.replication.withoutNode(node);
+            edit.supervision = edit.supervision.withLack(node, null);
             next = next.withGuest(edit.done());
         }
         return next;

@@ -32,6 +32,7 @@ import java.util.Set;
  * @param lossAccepted a person accepted the loss of the next promotion
  * @param replication how its volume is being copied, and what diverged
  * @param backups null unless its specification says {@code backup:}
+ * @param supervision null if there is none of it
  */
 public record GuestState(
         String name,
@@ -54,7 +55,8 @@ public record GuestState(
         Waiting waiting,
         boolean lossAccepted,
         Replication replication,
-        Backups backups) {
+        Backups backups,
+        Supervision supervision) {
 
     static final int DISCHARGED_KEPT = 8;
 
@@ -80,7 +82,17 @@ public record GuestState(
             String promotedFrom, Map<String, String> asideAsked, Move move, Snapshot finalSnapshot, int handFailures,
             Attempts attempts, Outage outage, Waiting waiting, boolean lossAccepted, Replication replication) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies, promotedFrom,
-                asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, null);
+                asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, null, null);
+    }
+
+    /** One without supervision. */
+    public GuestState(
+            String name, GuestSpec spec, RequestedState requested, boolean removing, GuestPhase phase, List<Runner> runners,
+            List<Discharged> discharged, LastWriter lastWriter, Map<String, Snapshot> replicas, Collection<String> liveCopies,
+            String promotedFrom, Map<String, String> asideAsked, Move move, Snapshot finalSnapshot, int handFailures,
+            Attempts attempts, Outage outage, Waiting waiting, boolean lossAccepted, Replication replication, Backups backups) {
+        this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies, promotedFrom,
+                asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, backups, null);
     }
 
     static GuestState declared(GuestSpec spec) {
@@ -93,6 +105,16 @@ public record GuestState(
     /** Its backups; {@link Backups#NONE} if nothing is decided about them. */
     public Backups backupsOrNone() {
         return backups == null ? Backups.NONE : backups;
+    }
+
+    /** Its supervision; {@link Supervision#NONE} if there is none. */
+    public Supervision supervised() {
+        return supervision == null ? Supervision.NONE : supervision;
+    }
+
+    /** For each node that cannot start it, the end of a sentence that begins with the node. */
+    public Map<String, String> lacks() {
+        return supervised().lacks();
     }
 
     /** Whether the guest should be running. */

@@ -19,7 +19,7 @@ public record Move(Purpose purpose, String to) {
         RELOCATION,
         DRAIN,
         FAILBACK,
-        /** The pool of the node it is on is full or faulted, or its interface there has no carrier. */
+        /** The pool of the node it is on is full or faulted, its interface there has no carrier, or that node cannot start it. */
         EVACUATION;
 
         /**

@@ -5,6 +5,7 @@ import dev.holdfast.core.guard.WatchdogState;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -39,6 +40,7 @@ final class NodeEdit {
     NodeFencing fencing;
     RoleState roles;
     WatchdogState watchdog;
+    NodeReadiness readiness;
 
     NodeEdit(NodeState node) {
         name = node.name();
@@ -65,6 +67,7 @@ final class NodeEdit {
         fencing = node.fencing();
         roles = node.roles();
         watchdog = node.watchdog();
+        readiness = node.readiness();
     }
 
     /** What every accepted beat says of its node. */
@@ -84,6 +87,6 @@ final class NodeEdit {
         return new NodeState(
                 name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq,
                 firstSeq, sentAt, silence, guardKind, settingsVersion, running, pool, host, bases,
-                refused, replaced, fencing, roles, watchdog);
+                refused, replaced, fencing, roles, watchdog, readiness);
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolVerdict;
@@ -42,6 +43,7 @@ import java.util.function.Consumer;
  * @param fencing what is known about its power; null if power fencing was never set for it
  * @param roles its leading roles; null if its heartbeats never named them
  * @param watchdog tests of its watchdog device; null if there was none
+ * @param readiness its last check of which guests it can start; null if it never reported one
  */
 public record NodeState(
         String name,
@@ -67,7 +69,8 @@ public record NodeState(
         Replaced replaced,
         NodeFencing fencing,
         RoleState roles,
-        WatchdogState watchdog) {
+        WatchdogState watchdog,
+        NodeReadiness readiness) {
 
     /** So many beats of an incarnation may pass before it has looked at its pool; one that names none then has none. */
     public static final int BEATS_UNTIL_LOOKED = 60;
@@ -84,7 +87,7 @@ public record NodeState(
             Duration silence, String guardKind, long settingsVersion, Map<String, Long> running, PoolHealth pool, MachineHost host,
             Map<String, Base> bases, Incarnation refused, Replaced replaced) {
         this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
-                sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, null, null, null);
+                sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, null, null, null, null);
     }
 
     /** One of which nothing is known that is for virtual machines. */
@@ -243,6 +246,10 @@ public record NodeState(
 
     public NodeState withWatchdog(WatchdogState next) {
         return edit(edit -> edit.watchdog = next);
+    }
+
+    public NodeState withReadiness(NodeReadiness next) {
+        return edit(edit -> edit.readiness = next);
     }
 
     NodeState withBases(Map<String, Base> next) {

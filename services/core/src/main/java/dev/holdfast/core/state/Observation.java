@@ -7,6 +7,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 import java.util.List;
@@ -233,6 +234,11 @@ public final class Observation {
     private static boolean runs(GuestState guest, String node, Incarnation incarnation, long epoch) {
         return guest.phase() instanceof GuestPhase.Running running
                 && running.runner().equals(new Runner(node, incarnation, epoch));
+    }
+
+    /** A node has checked again, and has the same memory for machines. */
+    public static ClusterState checked(ClusterState state, String node, NodeReadiness readiness) {
+        return state.withNode(state.node(node).withReadiness(readiness));
     }
 
     /** The clock of alerts and claims follows the newest heartbeats. */

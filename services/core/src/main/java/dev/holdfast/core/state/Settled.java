@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.node.Runner;
 
 /**
@@ -12,9 +13,10 @@ final class Settled {
 
     /** False is always safe: the guest is looked at in each turn then. */
     static boolean isSettled(GuestState guest) {
-        return switch (guest.phase()) {
+        return guest.supervised().maintenance() == null && switch (guest.phase()) {
             case GuestPhase.Starting _, GuestPhase.Stopping _ -> true;
-            case GuestPhase.Idle _, GuestPhase.Errored _ -> !guest.isWanted() && !guest.removing();
+            case GuestPhase.Idle _ -> !guest.isWanted() && !guest.removing();
+            case GuestPhase.Errored _ -> guest.requested() != RequestedState.STARTED && !guest.removing();
             case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _ -> false;
             case GuestPhase.Running running ->
                 staysPut(guest, running.runner()) && leavesNothing(guest, running.runner());

@@ -133,6 +133,7 @@ class RandomBackupsTest {
         List<Object> ended = new ArrayList<>();
         for (BackupEvent event : cluster.events(BackupEvent.class)) {
             switch (event) {
+                case BackupEvent.BackupTimeNoted _ -> {}
                 case BackupRequested e -> begun.add(e.request().commandId());
                 case MakeBackup e -> begun.add(e.order().number());
                 case ProveBackup e -> begun.add(e.order().number());

@@ -11,6 +11,7 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import java.time.Duration;
 import java.util.Map;
@@ -36,6 +37,7 @@ record Impossible(String field, String found, String reason) {
         return switch (body) {
             case Heartbeat beat -> inBeat(beat);
             case Lapsed lapsed -> clock("at", lapsed.at());
+            case ReadinessReport report -> clock("at", report.at()).or(() -> memory(report.memoryBytes()));
             case GuestReport report -> clock("at", report.at());
             case ReplicaReport.SnapshotTaken taken -> clock("snapshot.takenAt", taken.snapshot().takenAt());
             case ReplicaReport.Replicated replicated -> clock("snapshot.takenAt", replicated.snapshot().takenAt());
@@ -56,6 +58,7 @@ record Impossible(String field, String found, String reason) {
             case ClusterSettings settings -> "cluster";
             case OperatorCommand command -> command.request().target();
             case GuestReport report -> report.guest();
+            case ReadinessReport report -> report.node();
             case FenceReport report -> report.node();
             case FenceCheck check -> check.node();
             case PowerOnReport report -> report.node();
@@ -85,6 +88,10 @@ record Impossible(String field, String found, String reason) {
         return isClock(reading)
                 ? Optional.empty()
                 : Optional.of(new Impossible(field, reading.toString(), "it must be from 0 s to 100 years"));
+    }
+
+    private static Optional<Impossible> memory(long bytes) {
+        return bytes >= 0 ? Optional.empty() : Optional.of(new Impossible("memoryBytes", "" + bytes, "it must not be negative"));
     }
 
     /** Text that goes into the state or into a decision. */

@@ -1,12 +1,16 @@
 package dev.holdfast.encoding.input;
 
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
 import dev.holdfast.encoding.ValueCodec;
@@ -32,6 +36,7 @@ public final class SchemaGate {
         this.guarded = Stream.of(
                         TopicCatalogue.OPERATOR_COMMANDS,
                         TopicCatalogue.GUEST_SPECS,
+                        TopicCatalogue.GUEST_REPORTS,
                         TopicCatalogue.REPLICA_REPORTS,
                         TopicCatalogue.CLUSTER_SETTINGS,
                         TopicCatalogue.FENCE_REPORTS)
@@ -62,13 +67,20 @@ public final class SchemaGate {
                 command.request() instanceof OperatorCommand.AttentionRequest
                         || command.request() instanceof OperatorCommand.BackupCommand
                         || command.request() instanceof OperatorCommand.FenceRequest
-                        || command.request() instanceof OperatorCommand.TestWatchdog;
+                        || command.request() instanceof OperatorCommand.TestWatchdog
+                        || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
             case FenceCheck _ -> true;
-            case PowerOnReport _ -> true;
-            case GuestSpecChange change -> change.spec().backup() != null;
+            case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _ -> true;
+            case GuestSpecChange change -> change.spec().backup() != null || hasNewFields(change.spec());
             default -> body instanceof BackupReport;
         };
+    }
+
+    private static boolean hasNewFields(GuestSpec spec) {
+        RestartPolicy usual = RestartPolicy.DEFAULT;
+        return !spec.restart().equals(spec.restart().with(usual.onShutdown(), usual.retryError()))
+                || spec.machine() != null && !spec.machine().freeze();
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.ByteBuffer;
@@ -45,6 +46,7 @@ public final class SignedRecord {
         return switch (body) {
             case NodeMessage message -> Optional.of(message.node());
             case GuestReport report -> Optional.of(report.node());
+            case ReadinessReport report -> Optional.of(report.node());
             case ReplicaReport report -> Optional.of(report.node());
             case BackupReport report -> Optional.of(report.node());
             case FenceReport report -> Optional.of(report.by());

@@ -145,9 +145,15 @@ public final class GuestSpecFile {
                 fields.duration("backOff", usual.backOff()),
                 fields.duration("maxBackOff", usual.maxBackOff()),
                 fields.number("maxRelocations", usual.maxRelocations()),
-                fields.duration("relocationWindow", usual.relocationWindow())));
+                fields.duration("relocationWindow", usual.relocationWindow()),
+                fields.choice("onShutdown", RestartPolicy.OnShutdown.class, usual.onShutdown()),
+                retryError(fields, usual.retryError())));
         fields.end();
         return policy;
+    }
+
+    private static Duration retryError(YamlSection fields, Duration usual) {
+        return NO_LIMIT.equalsIgnoreCase(fields.text("retryError", "")) ? Duration.ZERO : fields.duration("retryError", usual);
     }
 
     private static Optional<ReplicationPolicy> replication(YamlSection fields, Problems problems) {

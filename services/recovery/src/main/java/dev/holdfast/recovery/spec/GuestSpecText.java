@@ -129,6 +129,8 @@ public final class GuestSpecText {
         fields.put("maxBackOff", text(policy.maxBackOff()));
         fields.put("maxRelocations", policy.maxRelocations());
         fields.put("relocationWindow", text(policy.relocationWindow()));
+        fields.put("onShutdown", lower(policy.onShutdown()));
+        fields.put("retryError", policy.retryError().isZero() ? "none" : text(policy.retryError()));
         return fields;
     }
 
