@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -125,7 +126,17 @@ record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<S
         return node.poolTrouble() == null ? null : node.name() + "'s " + node.poolTrouble();
     }
 
+    /** As {@link #refusalOfNode}, for whoever counts the memory of machines itself. */
+    static String refusalApartFromMemory(ClusterState state, GuestState guest, String name) {
+        String refusal = refusalApartFromPool(state, guest, name, false);
+        return refusal != null ? refusal : refusalByPool(state.node(name));
+    }
+
     private static String refusalApartFromPool(ClusterState state, GuestState guest, String name) {
+        return refusalApartFromPool(state, guest, name, true);
+    }
+
+    private static String refusalApartFromPool(ClusterState state, GuestState guest, String name, boolean countsMemory) {
         NodeState node = state.node(name);
         if (!state.isNode(name)) {
             return Commands.noNode(state, name);
@@ -145,7 +156,9 @@ record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<S
         if (!guest.spec().nodes().allows(name)) {
             return name + " is not among the nodes allowed";
         }
-        String lacking = MachineHosting.refusal(state, guest, name);
+        String lacking = countsMemory
+                ? MachineHosting.refusal(state, guest, name)
+                : MachineHosting.refusalApartFromMemory(guest, node);
         return lacking != null ? lacking : GuestLinks.refusal(guest.spec(), node);
     }
 
@@ -176,11 +189,16 @@ record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<S
     }
 
     private static Comparator<String> byPreference(ClusterState state, GuestState guest) {
+        return byPreference(state, guest, node -> load(state, node));
+    }
+
+    /** @param load how many guests a node has */
+    static Comparator<String> byPreference(ClusterState state, GuestState guest, ToLongFunction<String> load) {
         List<String> preferred = guest.spec().nodes().preferred();
         return Comparator.<String>comparingInt(
                         node -> preferred.contains(node) ? preferred.indexOf(node) : preferred.size())
                 .thenComparing(node -> RoleRules.leads(state.node(node)))
-                .thenComparingLong(node -> load(state, node))
+                .thenComparingLong(load)
                 .thenComparingInt(state::positionOf);
     }
 

@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
 
 /** Whether a node can run a guest that is a virtual machine, by what its beats say that it has. */
 final class MachineHosting {
@@ -22,5 +23,12 @@ final class MachineHosting {
         long taken = state.load(node).machineBytes() - own;
         String lacking = host.lacks(machine, taken);
         return lacking == null ? null : node + " " + lacking;
+    }
+
+    /** What the node lacks, however much memory it has. */
+    static String refusalApartFromMemory(GuestState guest, NodeState node) {
+        MachineSpec machine = guest.spec().machine();
+        String lacking = machine == null || node.host() == null ? null : node.host().lacks(machine, -machine.memoryBytes());
+        return lacking == null ? null : node.name() + " " + lacking;
     }
 }

@@ -1,0 +1,171 @@
+package dev.holdfast.core.readiness;
+
+import dev.holdfast.core.decide.PlacementRules;
+import dev.holdfast.core.health.GuestFindings;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.readiness.FailoverForecast.Gap;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Where the guests are, and where they would go. Works out one {@link FailoverForecast}. */
+final class SupposedPlacement {
+
+    private static final long MIB = 1L << 20;
+    private static final long GIB = 1L << 30;
+
+    private final ClusterState state;
+    private final List<String> nodes;
+    private final Set<String> without;
+    private final boolean checked;
+    private final Map<String, Load> loads = new HashMap<>();
+
+    /** The node of each wanted guest that has one, in the order of the guests' names. */
+    private final Map<String, String> homes = new LinkedHashMap<>();
+
+    private record Load(int guests, int machines, long bytes) {
+
+        static final Load NONE = new Load(0, 0, 0);
+
+        Load plus(GuestState guest) {
+            return new Load(guests + 1, machines + (guest.machineBytes() > 0 ? 1 : 0), bytes + guest.machineBytes());
+        }
+    }
+
+    SupposedPlacement(ClusterState state, Set<String> without) {
+        this.state = state;
+        this.nodes = state.settings().nodes();
+        this.without = without;
+        this.checked = NodeChecks.areOn(state);
+        for (GuestState guest : state.guests().values()) {
+            List<String> places = Stream.concat(
+                            Stream.ofNullable(guest.destination()),
+                            guest.runners().stream().map(Runner::node))
+                    .distinct()
+                    .toList();
+            places.forEach(node -> add(loads, node, guest));
+            if (guest.isWanted() && !places.isEmpty()) {
+                homes.put(guest.name(), places.getFirst());
+            }
+        }
+    }
+
+    /** Moves the guests off the nodes that take none; returns those that cannot leave. */
+    List<Gap> evacuate() {
+        List<Gap> gaps = new ArrayList<>();
+        for (Map.Entry<String, String> home : homes.entrySet()) {
+            if (without.contains(home.getValue())) {
+                GuestState guest = state.guests().get(home.getKey());
+                String target = place(guest, home.getValue(), false, loads, gaps);
+                home.setValue(target == null ? home.getValue() : target);
+            }
+        }
+        return gaps;
+    }
+
+    /** The guests of that node that no other would take. Changes nothing. */
+    List<Gap> afterLossOf(String lost) {
+        List<Gap> gaps = new ArrayList<>();
+        Map<String, Load> after = new HashMap<>(loads);
+        homes.forEach((name, home) -> {
+            if (home.equals(lost)) {
+                GuestState guest = state.guests().get(name);
+                if (!others(guest, lost).isEmpty()) {
+                    place(guest, lost, awaitsFirstReplica(guest, lost), after, gaps);
+                }
+            }
+        });
+        return gaps;
+    }
+
+    private List<String> others(GuestState guest, String home) {
+        return nodes.stream()
+                .filter(node -> !node.equals(home) && guest.spec().allows(node))
+                .toList();
+    }
+
+    private boolean awaitsFirstReplica(GuestState guest, String home) {
+        return !guest.replication().isPaused()
+                && !GuestFindings.lacksSnapshots(guest)
+                && others(guest, home).stream().noneMatch(guest.replicas()::containsKey);
+    }
+
+    /** The node that takes it; null if it became a gap. */
+    private String place(GuestState guest, String home, boolean firstReplica, Map<String, Load> taken, List<Gap> gaps) {
+        List<String> others = others(guest, home);
+        List<String> ranked = new ArrayList<>(others);
+        ranked.sort(PlacementRules.order(
+                state, guest, node -> taken.getOrDefault(node, Load.NONE).guests()));
+        Map<String, String> refusals = new HashMap<>();
+        for (String node : ranked) {
+            String refusal = refusal(guest, state.node(node), firstReplica, taken.getOrDefault(node, Load.NONE));
+            if (refusal == null) {
+                add(taken, node, guest);
+                return node;
+            }
+            refusals.put(node, refusal);
+        }
+        List<String> reasons = others.stream().map(refusals::get).toList();
+        gaps.add(new Gap(home, guest.name(), reasons.isEmpty() ? List.of("it is allowed on no other node") : reasons));
+        return null;
+    }
+
+    private static void add(Map<String, Load> taken, String node, GuestState guest) {
+        taken.put(node, taken.getOrDefault(node, Load.NONE).plus(guest));
+    }
+
+    private String refusal(GuestState guest, NodeState node, boolean firstReplica, Load load) {
+        String name = node.name();
+        String byRule = PlacementRules.refusal(state, guest, name);
+        if (byRule != null) {
+            return byRule;
+        }
+        if (without.contains(name)) {
+            return name + " takes no guests";
+        }
+        boolean isOnItsWay = firstReplica && !GuestFindings.keepsFailing(guest, name);
+        if (!guest.replicas().containsKey(name) && !isOnItsWay) {
+            return name + " holds no replica";
+        }
+        return lack(guest, node, load);
+    }
+
+    private String lack(GuestState guest, NodeState node, Load load) {
+        boolean isCurrent = NodeChecks.isCurrent(node);
+        if (isCurrent && guest.lacks().containsKey(node.name())) {
+            return node.name() + " " + guest.lacks().get(node.name());
+        }
+        long missing = guest.machineBytes() == 0 ? 0 : missingBytes(node, isCurrent, load.plus(guest));
+        if (missing > 0) {
+            return node.name() + " lacks " + size(missing) + " of memory";
+        }
+        return checked && !isCurrent ? node.name() + NodeChecks.UNCHECKED : null;
+    }
+
+    /** Placement counts against all memory of the node, the start against what is left of it. */
+    private static long missingBytes(NodeState node, boolean isCurrent, Load load) {
+        long forPlacement = node.host() == null ? 0 : load.bytes() - node.host().memoryBytes();
+        long forStart = isCurrent
+                ? load.bytes()
+                        + load.machines() * NodeChecks.QEMU_BYTES
+                        - node.readiness().memoryBytes()
+                : 0;
+        return Math.max(forPlacement, forStart);
+    }
+
+    /** Rounded up: to 1 MiB, and from 1 GiB on to a tenth of that. */
+    private static String size(long bytes) {
+        if (bytes < GIB) {
+            return Math.ceilDiv(bytes, MIB) + " MiB";
+        }
+        long tenths = Math.ceilDiv(Math.ceilDiv(bytes, MIB) * 10, GIB / MIB);
+        return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " GiB";
+    }
+}
