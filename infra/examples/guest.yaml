@@ -72,6 +72,8 @@ restart:
   maxBackOff: 30s
   maxRelocations: 1        # within relocationWindow
   relocationWindow: 1h
+  retryError: 1m           # an error is tried again after this, then twice as long each time, 15m at most; or none
+  onShutdown: start        # after an orderly shutdown from inside: start, or stay (it then counts as stopped)
 
 # How often the data folder is copied to the other nodes: about what the loss of a node costs.
 replication:

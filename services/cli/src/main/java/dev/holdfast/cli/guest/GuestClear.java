@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** Ends the error state of a guest. */
 @Command(
         name = "clear",
-        description = "Clear the error state of a guest after you have fixed the cause.",
+        description = "Clear a guest's error, or its restarts, after you have fixed the cause.",
         footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest clear shop-db")
 final class GuestClear extends GuestChange {

@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             GuestStop.class,
             GuestDisable.class,
             GuestIgnore.class,
+            GuestMaintenance.class,
             GuestSwitchover.class,
             GuestClear.class,
             GuestAcceptLoss.class,

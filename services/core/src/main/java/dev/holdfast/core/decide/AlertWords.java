@@ -99,6 +99,14 @@ final class AlertWords {
                         : " and is cut off from its clients");
     }
 
+    static String keepsRestarting(GuestState guest) {
+        return WARNING + "guest " + guest.name() + " keeps restarting";
+    }
+
+    static String refusedProbe(GuestState guest) {
+        return WARNING + "guest " + guest.name() + " runs, but its probe is refused: " + guest.supervised().alive().detail();
+    }
+
     static String replication(GuestState guest) {
         return "Guest " + guest.name() + " is not copied: "
                 + (guest.replication().isPaused()

@@ -57,7 +57,10 @@ record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<S
                 ranked.add(node);
             }
         }
-        ranked.sort(untriedFirst(guest).thenComparing(askedFirst(guest)).thenComparing(byPreference(state, guest)));
+        ranked.sort(ReadinessRules.readyFirst(state, guest)
+                .thenComparing(untriedFirst(guest))
+                .thenComparing(askedFirst(guest))
+                .thenComparing(byPreference(state, guest)));
         return new Candidates(ranked, state.settings(), node -> refusalOfNode(state, guest, node));
     }
 

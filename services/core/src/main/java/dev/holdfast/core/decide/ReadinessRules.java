@@ -6,12 +6,15 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Observation;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +25,9 @@ import java.util.Optional;
  * tries such a node last, but does try it: the node's word may be a minute old.
  */
 final class ReadinessRules {
+
+    /** What a transfer and the news of it may take, beside the interval. */
+    private static final Duration ON_ITS_WAY = Duration.ofSeconds(5);
 
     private ReadinessRules() {}
 
@@ -73,7 +79,38 @@ final class ReadinessRules {
     /** Nodes that were not passed over first, and of them those that lack nothing; then those passed over longest ago. */
     static Comparator<String> readyFirst(ClusterState state, GuestState guest) {
         List<String> passedOver = guest.supervised().passedOver();
-        return Comparator.<String>comparingInt(passedOver::indexOf).thenComparing(node -> lack(state, guest, node) != null);
+        return Comparator.<String, Boolean>comparing(node -> wouldLoseMuchMore(state, guest, node))
+                .thenComparingInt(passedOver::indexOf)
+                .thenComparing(node -> lack(state, guest, node) != null);
+    }
+
+    /**
+     * Whether a live node that cannot start the guest holds a much newer replica than this one, while its last writer is lost.
+     * That node can be mended, so only a person gives its data up.
+     */
+    private static boolean wouldLoseMuchMore(ClusterState state, GuestState guest, String node) {
+        LastWriter writer = guest.lastWriter();
+        Snapshot own = guest.replicas().get(node);
+        if (writer == null || own == null || guest.lossAccepted() || !Rules.areCurrent(state) || hasItsWriter(state, guest)) {
+            return false;
+        }
+        return guest.replicas().entrySet().stream()
+                .filter(other -> state.node(other.getKey()).isLive())
+                .filter(other -> guest.supervised().passedOver().contains(other.getKey())
+                        || lack(state, guest, other.getKey()) != null)
+                .anyMatch(other -> isFarAhead(guest, other.getValue(), own));
+    }
+
+    private static boolean hasItsWriter(ClusterState state, GuestState guest) {
+        String writer = guest.lastWriter().node();
+        return state.node(writer).isLive() && guest.liveCopies().contains(writer);
+    }
+
+    private static boolean isFarAhead(GuestState guest, Snapshot one, Snapshot other) {
+        Duration usual = guest.spec().replication().interval().multipliedBy(2).plus(ON_ITS_WAY);
+        return one.epoch() == other.epoch()
+                ? one.takenAt().minus(other.takenAt()).compareTo(usual) > 0
+                : one.epoch() > other.epoch();
     }
 
     /** What the node lacks to start the guest, as a sentence; null for nothing that is known. */

@@ -9,6 +9,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -163,8 +164,25 @@ final class Symptoms {
             ofBackups(guest);
         } else if (guest.phase() instanceof GuestPhase.Errored) {
             add(own(Kind.GUEST, guest), AlertWords.guest(state, guest), Duration.ZERO);
-        } else if (finding.fails() || !GuestFindings.answers(guest)) {
-            add(causeOfOutage(guest).orElseGet(() -> own(Kind.GUEST, guest)), AlertWords.guest(state, guest), USUAL);
+        } else if (finding.fails() || !GuestFindings.answers(guest) && !SupervisionFindings.isWorkedOn(state, guest)) {
+            add(causeOfOutage(guest).orElseGet(() -> own(Kind.GUEST, guest)), AlertWords.guest(state, guest), graceOf(guest));
+        }
+        if (finding.area() == Finding.Area.GUEST && guest.supervised().maintenance() == null) {
+            ofSupervision(guest);
+        }
+    }
+
+    /** A machine that reboots is back before anybody needs to hear of it. */
+    private static Duration graceOf(GuestState guest) {
+        return guest.supervised().alive() == null ? USUAL : LONG;
+    }
+
+    private void ofSupervision(GuestState guest) {
+        if (SupervisionFindings.keepsRestarting(state, guest)) {
+            add(own(Kind.GUEST, guest), AlertWords.keepsRestarting(guest), Duration.ZERO);
+        }
+        if (SupervisionFindings.refusesProbe(guest)) {
+            add(own(Kind.GUEST, guest), AlertWords.refusedProbe(guest), USUAL);
         }
     }
 

@@ -11,13 +11,7 @@ public sealed interface SupervisionEvent extends GuestEvent {
     record ProbeExcused(String guest, String node, long epoch, LifeSign sign, String detail) implements SupervisionEvent {
         @Override
         public String summary() {
-            return guest + " on " + node
-                    + switch (sign) {
-                        case REFUSES -> " runs, but the probe is refused: ";
-                        case WORKS -> " does not answer, but works its disks: ";
-                        case REBOOTS -> " reboots: ";
-                    }
-                    + detail;
+            return guest + " on " + node + " " + sign.says() + ": " + detail;
         }
     }
 

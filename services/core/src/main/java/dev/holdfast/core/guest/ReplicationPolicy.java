@@ -14,10 +14,11 @@ import java.util.List;
  * @param keepDivergent a divergent branch is deleted after so much log time, 1 h to 3650 days; {@code null}: never
  * @param hook          makes snapshots application-consistent; {@code null}: they are as after a crash
  * @param targets       the nodes that hold the volume: the guest runs on one, the others get replicas; empty means all
+ * @param hookTimeout   without a hook: how long a machine's agent may take to freeze it, 100 ms to 1 m; {@code null}: the usual time
  */
 public record ReplicationPolicy(
         Duration interval, Duration maxPause, int keep, int keepTargets, Duration keepDivergent, FreezeHook hook,
-        List<String> targets) {
+        List<String> targets, Duration hookTimeout) {
 
     /** Every minute, at most 500 ms of pause, 3 snapshots kept everywhere, divergent branches for ever. */
     public static final ReplicationPolicy DEFAULT =
@@ -32,6 +33,9 @@ public record ReplicationPolicy(
         if (keepDivergent != null) {
             checks.between("keepDivergent", keepDivergent, Duration.ofHours(1), Duration.ofDays(3650));
         }
+        if (hookTimeout != null) {
+            checks.between("hookTimeout", hookTimeout, Duration.ofMillis(100), Duration.ofMinutes(1));
+        }
         checks.given("targets", targets);
         if (targets != null) {
             NodeRules.checkNames(checks, "targets", targets);
@@ -40,6 +44,13 @@ public record ReplicationPolicy(
         }
         checks.refuseIfAny();
         targets = List.copyOf(targets);
+    }
+
+    /** With the usual time for an agent's freeze. */
+    public ReplicationPolicy(
+            Duration interval, Duration maxPause, int keep, int keepTargets, Duration keepDivergent, FreezeHook hook,
+            List<String> targets) {
+        this(interval, maxPause, keep, keepTargets, keepDivergent, hook, targets, null);
     }
 
     /** With all nodes as targets. */
@@ -54,7 +65,7 @@ public record ReplicationPolicy(
 
     /** The same policy with other targets. */
     public ReplicationPolicy withTargets(List<String> nodes) {
-        return new ReplicationPolicy(interval, maxPause, keep, keepTargets, keepDivergent, hook, nodes);
+        return new ReplicationPolicy(interval, maxPause, keep, keepTargets, keepDivergent, hook, nodes, hookTimeout);
     }
 
     /** Whether the node is to hold the volume. A replica left on another node only gets older. */

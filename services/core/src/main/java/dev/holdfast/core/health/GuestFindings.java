@@ -47,6 +47,7 @@ public final class GuestFindings {
     List<Finding> of(GuestState guest) {
         List<Finding> findings = new ArrayList<>();
         service(guest, findings);
+        findings.addAll(SupervisionFindings.of(facts.state(), guest));
         links(guest, findings);
         copies(guest, findings);
         findings.addAll(BackupFindings.of(facts.state(), guest));
@@ -71,10 +72,14 @@ public final class GuestFindings {
             if (guest.requested() != RequestedState.STARTED && errored.stuck() == null) {
                 return;
             }
-            findings.add(failed(name, "is in error: " + because(errored.reason(), failure),
+            findings.add(failed(name, "is in error: " + because(errored.reason(), failure) + SupervisionFindings.retry(facts.state(), guest),
                     "fix the cause, then run 'guest clear " + name + "'" + printed(name, failure)));
-        } else if (!guest.isWanted()) {
+        } else if (!guest.isWanted() || SupervisionFindings.isWorkedOn(facts.state(), guest)) {
             return;
+        } else if (guest.phase() instanceof GuestPhase.Running running && !running.answering() && guest.supervised().alive() != null
+                && facts.state().node(running.runner().node()).isLive()) {
+            findings.add(failed(name, SupervisionFindings.alive(guest.supervised().alive()),
+                    "'guest console " + name + "' shows what it does; 'guest maintenance on " + name + "' gives it more time"));
         } else if (PlannedChange.isUnderWay(guest, facts)) {
             if (PlannedChange.takesLong(guest, facts)) {
                 findings.add(Finding.warning(Area.GUEST, name, "Guest " + name + " " + underWay(guest.phase())

@@ -19,6 +19,8 @@ final class PlannedChange {
         return guest.isWanted()
                 && !GuestFindings.answers(guest)
                 && !GuestFindings.isStuck(guest)
+                && guest.supervised().alive() == null
+                && guest.supervised().retries() == 0
                 && !facts.failures().containsKey(guest.name())
                 && guest.attempts().inAll(guest.spec().restart()) == 0
                 && !(guest.phase() instanceof GuestPhase.Stopping stopping && stopping.failing())

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param maintenance null unless a person works on it
  * @param lacks for each node that cannot start it, the end of a sentence that begins with the node
  * @param passedOver nodes that could not start it since it last ran, the newest last
- * @param ends when it ended unasked: the newest {@link #MANY_ENDS}, the newest last
+ * @param ends when an outage began because it failed: the newest {@link #MANY_ENDS}, the newest last
  * @param retries how often its error was tried again since it last ran well
  * @param retryAt when its error is tried again; null if that is not scheduled
  */
@@ -44,7 +44,7 @@ public record Supervision(
         ends = List.copyOf(ends);
     }
 
-    /** Whether the guest has ended unasked again and again of late. */
+    /** Whether the guest has failed again and again of late. */
     public boolean keepsRestarting(Duration now) {
         return ends.size() >= MANY_ENDS && now.minus(ends.getFirst()).compareTo(ENDS_WITHIN) < 0;
     }

@@ -3,6 +3,7 @@ package dev.holdfast.core.state;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.guest.RequestedState;
 import java.time.Duration;
 
 /** What events do to a guest's {@link Supervision}. */
@@ -16,7 +17,7 @@ final class SupervisionFold {
         edit.supervision = switch (event) {
             case SupervisionEvent own -> own(state, edit, own);
             case GuestEvent.GuestAnswering _ -> before.probed(null, false);
-            case GuestEvent.GuestUnanswering _ -> before.probed(null, true);
+            case GuestEvent.GuestUnanswering _ -> counted(state, edit, before.probed(null, true));
             case GuestEvent.StartConfirmed _ -> before.started();
             case GuestEvent.RunnerDischarged end -> discharged(state, edit, end);
             case GuestEvent.StopGuest _ -> afterRunning(state, edit, before);
@@ -42,10 +43,10 @@ final class SupervisionFold {
                 yield before.withMaintenance(new Supervision.Maintenance(e.who(), e.why(), now.plus(e.duration()), silent));
             }
             case SupervisionEvent.GuestMaintenanceEnded _ -> before.withMaintenance(null);
-            case SupervisionEvent.GuestShutDown e -> {
+            case SupervisionEvent.GuestShutDown _ -> {
                 // A guest that shuts down as soon as it starts must not be started without a pause.
                 edit.attempts = edit.attempts.refused(state.logOffset());
-                yield e.stays() || before.maintenance() != null ? before : before.endedAt(now);
+                yield before;
             }
             case SupervisionEvent.RetryScheduled e -> before.withRetry(before.retries(), now.plus(e.after()));
             case SupervisionEvent.ErrorRetried _ -> {
@@ -66,10 +67,17 @@ final class SupervisionFold {
 
     private static Supervision discharged(ClusterState state, GuestEdit edit, GuestEvent.RunnerDischarged end) {
         Supervision next = edit.supervision.probed(null, false);
-        if (state.hasCurrentRules() && end.ending() == GuestEvent.Ending.FAILED && next.maintenance() == null) {
-            next = next.endedAt(state.clock().now());
-        }
-        return afterRunning(state, edit, next);
+        boolean byItself = end.ending() == GuestEvent.Ending.FAILED && edit.phase instanceof GuestPhase.Running;
+        return afterRunning(state, edit, byItself ? counted(state, edit, next) : next);
+    }
+
+    /** Only the end that begins an outage counts: a guest that does not come back at all has an alert for that. */
+    private static Supervision counted(ClusterState state, GuestEdit edit, Supervision before) {
+        boolean counts = state.hasCurrentRules()
+                && edit.requested == RequestedState.STARTED
+                && edit.outage == null
+                && before.maintenance() == null;
+        return counts ? before.endedAt(state.clock().now()) : before;
     }
 
     /** Retries begin with the shortest wait again after a run that outlasted the policy's window. */

@@ -81,6 +81,7 @@ public final class SchemaGate {
     private static boolean hasNewFields(GuestSpec spec) {
         RestartPolicy usual = RestartPolicy.DEFAULT;
         return !spec.restart().equals(spec.restart().with(usual.onShutdown(), usual.retryError()))
+                || spec.replication().hookTimeout() != null
                 || spec.machine() != null && !spec.machine().freeze();
     }
 }

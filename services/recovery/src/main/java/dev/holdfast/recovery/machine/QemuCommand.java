@@ -13,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -23,8 +24,13 @@ import java.util.TreeMap;
  * @param guest   name of the guest
  * @param machine what it is
  * @param here    what this node gives it
+ * @param missingDiscs files of the discs that this node cannot read: their drives stay empty
  */
-record QemuCommand(String guest, MachineSpec machine, Here here) {
+record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs) {
+
+    QemuCommand(String guest, MachineSpec machine, Here here) {
+        this(guest, machine, here, Set.of());
+    }
 
     /** A controller has as many ports. */
     private static final int SATA_PORTS = 6;
@@ -95,7 +101,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here) {
         Here anywhere = new Here(
                 Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
                 here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
-        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere).alike()));
+        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs).alike()));
     }
 
     private boolean isEmulated() {
@@ -110,6 +116,11 @@ record QemuCommand(String guest, MachineSpec machine, Here here) {
         }
     }
 
+    /** QEMU refuses a virtio drive without a medium, and leaving it out would move the other devices. */
+    private static String emptyDrive(int index, Bus bus) {
+        return "if=none,id=disk%d,%s,readonly=on".formatted(index, bus == Bus.VIRTIO ? "driver=null-co,size=0" : "media=cdrom");
+    }
+
     private void disks(List<String> all) {
         if (machine.disks().stream().anyMatch(disk -> disk.bus() == Bus.SCSI)) {
             all.addAll(List.of("-device", "virtio-scsi-pci,id=scsi"));
@@ -119,7 +130,8 @@ record QemuCommand(String guest, MachineSpec machine, Here here) {
             MachineDisk disk = machine.disks().get(i);
             boolean disc = disk.kind() == Kind.CDROM;
             // The format is always said: QEMU would guess it by what the machine itself wrote into the first block.
-            all.addAll(List.of("-drive", "if=none,id=disk%d,format=raw,file=%s,%s".formatted(
+            all.addAll(List.of("-drive", disc && missingDiscs.contains(disk.file()) ? emptyDrive(i, disk.bus())
+                    : "if=none,id=disk%d,format=raw,file=%s,%s".formatted(
                     i, escaped(here.volume().resolve(disk.file())),
                     disc ? "readonly=on" : "cache=writeback,aio=threads,discard=unmap")));
             if (disk.bus() == Bus.SATA && sata % SATA_PORTS == 0) {

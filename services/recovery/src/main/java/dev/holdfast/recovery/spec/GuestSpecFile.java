@@ -158,7 +158,8 @@ public final class GuestSpecFile {
 
     private static Optional<ReplicationPolicy> replication(YamlSection fields, Problems problems) {
         ReplicationPolicy usual = ReplicationPolicy.DEFAULT;
-        FreezeHook hook = hook(fields, problems);
+        Duration timeout = fields.duration("hookTimeout", FreezeHook.DEFAULT_TIMEOUT);
+        FreezeHook hook = hook(fields, timeout, problems);
         var policy = problems.collect("replication", () -> new ReplicationPolicy(
                 fields.duration("interval", usual.interval()),
                 fields.duration("maxPause", usual.maxPause()),
@@ -166,16 +167,16 @@ public final class GuestSpecFile {
                 fields.number("keepTargets", usual.keepTargets()),
                 limit(fields, "keepDivergent"),
                 hook,
-                fields.texts("targets")));
+                fields.texts("targets"),
+                hook == null && !timeout.equals(FreezeHook.DEFAULT_TIMEOUT) ? timeout : null));
         fields.end();
         return policy;
     }
 
     /** Null if there is none. What belongs to one is asked for in any case, so that it counts as known. */
-    private static FreezeHook hook(YamlSection fields, Problems problems) {
+    private static FreezeHook hook(YamlSection fields, Duration timeout, Problems problems) {
         List<String> freeze = fields.texts("freeze");
         List<String> thaw = fields.texts("thaw");
-        Duration timeout = fields.duration("hookTimeout", FreezeHook.DEFAULT_TIMEOUT);
         FreezeHook.OnFailure onFailure =
                 fields.choice("onHookFailure", FreezeHook.OnFailure.class, FreezeHook.OnFailure.TAKE);
         return freeze.isEmpty() && thaw.isEmpty()

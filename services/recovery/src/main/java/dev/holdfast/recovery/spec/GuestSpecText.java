@@ -147,6 +147,8 @@ public final class GuestSpecText {
             fields.put("thaw", policy.hook().thaw());
             fields.put("hookTimeout", text(policy.hook().timeout()));
             fields.put("onHookFailure", lower(policy.hook().onFailure()));
+        } else if (policy.hookTimeout() != null) {
+            fields.put("hookTimeout", text(policy.hookTimeout()));
         }
         return fields;
     }

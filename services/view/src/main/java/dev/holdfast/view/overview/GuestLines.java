@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -58,7 +59,8 @@ public final class GuestLines {
         if (answering == null) {
             return null;
         }
-        return !answering || cutOff(overview, guest).isPresent() ? "NO" : isHeardOf(overview, guest) ? "yes" : "did so";
+        String yes = SupervisionFindings.refusesProbe(guest) ? "refuses" : "yes";
+        return !answering || cutOff(overview, guest).isPresent() ? "NO" : isHeardOf(overview, guest) ? yes : "did so";
     }
 
     /** Why no client reaches a guest that runs, whatever its probe says. */
@@ -116,11 +118,18 @@ public final class GuestLines {
     public static String note(Overview overview, GuestState guest) {
         String failure = failure(overview, guest);
         if (guest.phase() instanceof GuestPhase.Errored errored) {
-            return GuestFindings.because(errored.reason(), overview.lastFailures().get(guest.name()));
+            return GuestFindings.because(errored.reason(), overview.lastFailures().get(guest.name()))
+                    + SupervisionFindings.retry(overview.state(), guest);
         }
         if (guest.waiting() != null) {
             return GuestFindings.waiting(guest.waiting().reason(), overview.lastFailures().get(guest.name()))
                     + refused(guest.waiting().refused());
+        }
+        if (guest.supervised().maintenance() != null) {
+            return SupervisionFindings.maintenance(overview.state(), guest);
+        }
+        if (guest.supervised().alive() != null) {
+            return SupervisionFindings.alive(guest.supervised().alive());
         }
         if (guest.replication().isPaused()) {
             return CopyLines.paused(guest.replication().hold()) + ", RPO grows";
@@ -180,7 +189,16 @@ public final class GuestLines {
                 .and("refused", guest.waiting() == null ? List.of() : guest.waiting().refused())
                 .and("error", guest.phase() instanceof GuestPhase.Errored errored ? errored.reason() : null)
                 .and("lastOutage", outageFields(overview.lastOutages().get(guest.name())))
-                .and("lastFailure", failure(overview, guest));
+                .and("lastFailure", failure(overview, guest))
+                .and("lifeSign", guest.supervised().alive() == null ? null : guest.supervised().alive().sign())
+                .and("keepsRestarting", SupervisionFindings.keepsRestarting(overview.state(), guest))
+                .and("retryInMs", left(overview, guest.supervised().retryAt()))
+                .and("maintenanceLeftMs",
+                        guest.supervised().maintenance() == null ? null : left(overview, guest.supervised().maintenance().until()));
+    }
+
+    private static Duration left(Overview overview, Duration until) {
+        return until == null ? null : until.minus(overview.state().clock().now());
     }
 
     private static Fields replica(Overview overview, Map.Entry<String, Snapshot> replica) {

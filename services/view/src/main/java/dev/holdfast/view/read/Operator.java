@@ -193,7 +193,7 @@ public final class Operator {
             }
             if (!isPlain) {
                 throw Failure.failed("the specification uses a feature of this release (user, group, memory, cpus, machine, "
-                        + "backup, replication.targets, or a probe of kind command or agent), but the cluster still uses the "
+                        + "backup, replication.targets, restart.onShutdown, restart.retryError, or a probe of kind command or agent), but the cluster still uses the "
                         + "previous release's schemas. When all nodes run this release, run './holdfast schemas register' "
                         + "and add the guest again");
             }
