@@ -23,6 +23,24 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS) or vector(0)', eval_time: 14m, exp_samples: [{labels: '{}', value: 0}]}
 
+  - name: a guest that no other node could start is named, by the word of those that are quorate
+    interval: 15s
+    input_series:
+      - {series: 'holdfast_quorate{node="b",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_quorate{node="c",instance="c:19095"}', values: '0x80'}
+      - {series: 'holdfast_guest_unprotected{guest="shop",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_guest_unprotected{guest="db",instance="b:19095"}', values: '0x80'}
+      - {series: 'holdfast_guest_unprotected{guest="db",instance="c:19095"}', values: '1x80'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: HoldfastGuestUnprotected}
+      - eval_time: 16m
+        alertname: HoldfastGuestUnprotected
+        exp_alerts:
+          - exp_labels: {severity: warning, guest: shop}
+            exp_annotations:
+              summary: No other node could start guest shop if its node fails.
+              action: holdfast status names what each node lacks.
+
   - name: a live node needs one usable fence level
     interval: 15s
     input_series:

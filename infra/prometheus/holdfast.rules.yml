@@ -156,6 +156,13 @@ groups:
         annotations:
           summary: "Guest {{ $labels.guest }} was given up."
           action: "Look into its log, then: holdfast guest clear {{ $labels.guest }}"
+      - alert: HoldfastGuestUnprotected
+        expr: max by (guest) (holdfast_guest_unprotected and on (instance) (holdfast_quorate == 1)) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "No other node could start guest {{ $labels.guest }} if its node fails."
+          action: "holdfast status names what each node lacks."
       - alert: HoldfastFailedOver
         expr: max by (guest) (increase(holdfast_failover_duration_seconds_count[10m])) > 0
         labels: {severity: info}

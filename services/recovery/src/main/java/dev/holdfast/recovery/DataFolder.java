@@ -1,6 +1,7 @@
 package dev.holdfast.recovery;
 
 import dev.holdfast.guard.process.Account;
+import dev.holdfast.recovery.host.Lack;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -61,11 +62,12 @@ final class DataFolder {
         }
         String closed = firstClosed();
         if (closed.equals(live.toString())) {
-            throw new IOException("user %d cannot enter the guest's data, which belongs to another user: chown -R %d:%d %s"
+            throw new Lack("has another number for the guest's user",
+                    "user %d cannot enter the guest's data, which belongs to another user: chown -R %d:%d %s"
                     .formatted(account.user(), account.user(), account.group(), live));
         }
         if (!closed.isEmpty()) {
-            throw new IOException("user %d cannot reach the guest's data at %s: %s, or keep the node's folder elsewhere"
+            throw new Lack("does not let the guest reach its data", "user %d cannot reach the guest's data at %s: %s, or keep the node's folder elsewhere"
                     .formatted(account.user(), live, opening(Path.of(closed))));
         }
     }

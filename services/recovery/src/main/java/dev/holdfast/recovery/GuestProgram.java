@@ -11,12 +11,16 @@ import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.protocol.GuestAddress;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.guard.qemu.MachineSockets;
+import dev.holdfast.recovery.host.Lack;
+import dev.holdfast.recovery.host.Lookups;
 import dev.holdfast.recovery.machine.Likeness;
 import dev.holdfast.recovery.machine.MachineProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +39,16 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
 
     /**
      * @throws InvalidGuestSpec if a placeholder has no value here, or this node does not know its account
-     * @throws IOException if what it needs on this node is missing or cannot be made
+     * @throws Lack if this node lacks something that another may have
+     * @throws IOException if what it needs in its volume is missing or cannot be made
      */
     static GuestProgram of(StartGuest order, NodeFacts node) throws IOException {
         Files.createDirectories(node.logs());
+        Lookups lookups = Lookups.fresh();
+        new StartCheck(order.spec(), node.placeholders().apply(order), node, lookups).now();
         return order.spec().machine() == null
-                ? new GuestProgram(process(order, node), null, null)
-                : machine(order, node);
+                ? new GuestProgram(process(order, node, lookups), null, null)
+                : machine(order, node, lookups);
     }
 
     /** The guard did not confirm its start. Never fails, because the guest may be running all the same. */
@@ -55,13 +62,13 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         }
     }
 
-    private static StartOrder process(StartGuest order, NodeFacts node) throws IOException {
+    private static StartOrder process(StartGuest order, NodeFacts node, Lookups lookups) throws IOException {
         GuestSpec spec = order.spec();
         Placeholders values = node.placeholders().apply(order);
         Account account = null;
         Map<String, String> environment = new HashMap<>();
         if (spec.runAs() != null) {
-            account = AccountLookup.of(spec.runAs());
+            account = lookups.account(spec.runAs());
             environment.putAll(AccountLookup.environment(spec.runAs()));
             letIn(account, node.volumes().live(spec.name()), order.newVolume());
         }
@@ -69,17 +76,18 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         return start(order, node, spec.commandWith(values), environment).as(account, spec.limits());
     }
 
-    private static GuestProgram machine(StartGuest order, NodeFacts node) throws IOException {
+    private static GuestProgram machine(StartGuest order, NodeFacts node, Lookups lookups) throws IOException {
         GuestSpec spec = order.spec();
         Placeholders values = node.placeholders().apply(order);
         Path live = node.volumes().live(spec.name());
         MachineSockets sockets = MachineSockets.of(node.run(), spec.name());
-        MachineProgram machine = MachineProgram.of(spec, live, values.address(), sockets, node.machineId());
+        MachineProgram machine = MachineProgram.of(spec, live, values.address(), sockets, node.machineId(), lookups);
         if (machine.account() != null) {
             letIn(machine.account(), live, order.newVolume());
             letIn(machine.account(), sockets.folder(), true);
         }
         Map<String, String> environment = new GuestSecrets().environment(spec.environmentWith(values));
+        machine.missingDiscs().forEach(disc -> sayEmptyDrive(spec, node, disc));
         // Last of all: it is gone from here on, whatever becomes of the start.
         InputStream memory = node.moves().take(order, machine.likeness(), node.volumes()).orElse(null);
         List<String> command =
@@ -89,6 +97,22 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
                         .as(machine.account(), spec.limits())
                         .with(machine.taps()),
                 machine.likeness(), memory);
+    }
+
+    /** In the node's log, and in that of the guest. */
+    private static void sayEmptyDrive(GuestSpec spec, NodeFacts node, String disc) {
+        String says = "Guest " + spec.name() + " starts with an empty drive: its disc " + disc + " is missing or cannot be read";
+        LOG.warn("{}", says);
+        try {
+            Files.writeString(log(spec, node), Instant.now() + " holdfast: " + says + "\n",
+                    StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException failed) {
+            LOG.warn("Cannot write to the log of guest {}: {}", spec.name(), failed.getMessage());
+        }
+    }
+
+    private static Path log(GuestSpec spec, NodeFacts node) {
+        return node.logs().resolve("guest-" + spec.name() + ".log").toAbsolutePath();
     }
 
     /** Without the right to change the user, the guard refuses the start, and says why. */
@@ -104,7 +128,7 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         return new StartOrder(
                 spec.name(), order.epoch(), node.incarnation(), command, environment,
                 node.volumes().live(spec.name()),
-                node.logs().resolve("guest-" + spec.name() + ".log").toAbsolutePath(),
+                log(spec, node),
                 spec.network() == null
                         ? null
                         : new GuestAddress(spec.network().interfaceName(), spec.address(), spec.network().prefix()));

@@ -22,6 +22,11 @@ public interface GuestVolumes {
     /** Where the guest finds its files. There may be nothing yet. */
     Path live(String guest);
 
+    /** Whether the newest replica of the guest could not be promoted here for lack of space; false if that is not known. */
+    default boolean lacksRoom(String guest) {
+        return false;
+    }
+
     /** Empty if the volume of a guest that has run before is there. */
     Optional<Problem> missing(String guest) throws IOException;
 

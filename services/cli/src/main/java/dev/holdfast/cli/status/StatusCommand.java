@@ -14,6 +14,7 @@ import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLines;
@@ -35,6 +36,7 @@ import dev.holdfast.view.read.Notice;
 import dev.holdfast.view.read.SlowDisks;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -163,11 +165,13 @@ public final class StatusCommand extends Verb implements TopCommand {
             return health.isWell() ? ExitCode.OK : ExitCode.FAILED;
         }
         if (screen().isJson()) {
+            Map<String, Protection> protection = overview.protection();
             screen().line(Json.line(backups.withTargets(Fields.of("cluster", backups.withSummary(ClusterLines.fields(name, overview)))
                     .and("notices", notices.stream().map(Notice::fields).toList())
                     .and("nodes", overview.nodes().stream().map(node -> NodeLines.fields(overview, node)).toList())
                     .and("guests", overview.guests().stream()
-                            .map(guest -> backups.withGuest(GuestLines.fields(overview, guest), guest))
+                            .map(guest -> backups.withGuest(GuestLines.fields(overview, guest), guest)
+                                    .and("failover", fields(protection.get(guest.name()))))
                             .toList()))));
             return ExitCode.OK;
         }
@@ -187,6 +191,11 @@ public final class StatusCommand extends Verb implements TopCommand {
             showBackups(backups, width);
         }
         return ExitCode.OK;
+    }
+
+    /** Null for a guest that does not run, and for data that is old. */
+    private static Fields fields(Protection protection) {
+        return protection == null ? null : Fields.of("ready", protection.isReady()).and("says", protection.says());
     }
 
     private void showBackups(BackupLines backups, int width) {

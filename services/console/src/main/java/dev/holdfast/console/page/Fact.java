@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.health.FenceFindings;
+import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.overview.GuestLines;
@@ -47,9 +48,16 @@ public record Fact(String name, String value) {
 
     static List<Fact> of(GuestState guest, Situation situation) {
         Overview overview = situation.overview();
+        Protection protection = situation.isOld() ? null : overview.protection().get(guest.name());
         return present(
                 new Fact("requested", word(guest.requested())),
                 new Fact("address", GuestLines.address(guest)),
+                new Fact(
+                        "failover",
+                        protection == null
+                                ? ""
+                                : (protection.isReady() ? "ready: " : "not ready: ")
+                                        + situation.masked(protection.says())),
                 new Fact("last outage", GuestLines.outage(overview.lastOutages().get(guest.name()))),
                 new Fact("note", situation.masked(GuestLines.note(overview, guest))));
     }

@@ -92,7 +92,9 @@ final class SupposedPlacement {
     }
 
     private boolean awaitsFirstReplica(GuestState guest, String home) {
-        return !guest.replication().isPaused()
+        boolean hasLeft = without.stream().anyMatch(guest::mayRunOn);
+        return !hasLeft
+                && !guest.replication().isPaused()
                 && !GuestFindings.lacksSnapshots(guest)
                 && others(guest, home).stream().noneMatch(guest.replicas()::containsKey);
     }

@@ -3,6 +3,7 @@ package dev.holdfast.node.backup;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.recovery.host.NodeMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,14 +53,14 @@ final class SpareMemory {
     /** Bytes that this machine, or this container, can give now. 0 if the kernel does not say. */
     static long available() {
         return available(
-                text(Path.of("/proc/meminfo")),
+                NodeMemory.now(),
                 text(CGROUP.resolve("memory.max")),
                 text(CGROUP.resolve("memory.stat")));
     }
 
-    /** The same from the texts of those files. Only a container has a limit at the root of its cgroups. */
-    static long available(String meminfo, String limit, String stat) {
-        long ofMachine = number(meminfo, "MemAvailable:") * 1024;
+    /** The same from the texts of its cgroup. Only a container has a limit at the root of its cgroups. */
+    static long available(NodeMemory memory, String limit, String stat) {
+        long ofMachine = memory.available();
         if (!limit.strip().matches("[0-9]{1,18}")) {
             return ofMachine;
         }

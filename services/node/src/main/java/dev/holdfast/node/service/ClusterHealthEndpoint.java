@@ -7,6 +7,7 @@ import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.Progress;
@@ -57,10 +58,11 @@ final class ClusterHealthEndpoint {
     private final NodeConfig config;
     private final NodeDisks disks;
     private final JournalWatch journal;
+    private final Tally tally;
 
     ClusterHealthEndpoint(
             Agent agent, DecisionWatch watch, NodeServices.Present services, BeanProvider<Volumes> volumes, NodeConfig config,
-            NodeDisks disks, JournalWatch journal) {
+            NodeDisks disks, JournalWatch journal, Tally tally) {
         this.agent = agent;
         this.watch = watch;
         this.services = services;
@@ -68,6 +70,7 @@ final class ClusterHealthEndpoint {
         this.config = config;
         this.disks = disks;
         this.journal = journal;
+        this.tally = tally;
     }
 
     @Get(produces = MediaType.TEXT_PLAIN)
@@ -77,7 +80,7 @@ final class ClusterHealthEndpoint {
         if (cluster.isEmpty()) {
             return unavailable("NOT WELL: this node has not read the cluster's state yet.\n");
         }
-        ClusterState state = cluster.get().with(new Progress(-1, 0), watch.nodes(), watch.guests());
+        ClusterState state = NodeChecks.aged(cluster.get().with(new Progress(-1, 0), watch.nodes(), watch.guests()), tally.clocks());
         List<CopyStatus> copies = services.has(ServiceName.REPLICATION) ? volumes.get().copies() : List.of();
         List<SlowDisk> slow = SlowDisk.among(config.node(), disks.text(), state.settings().timing().slowDisk());
         Seen seen = new Seen(journal.undecided(), watch.unchanged(), watch.history().running(), watch.history().failures());

@@ -5,11 +5,15 @@ import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.readiness.FailoverForecast;
+import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Progress;
 import dev.holdfast.replication.CopyStatus;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -30,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * What a node measures, in the text format that Prometheus scrapes. Durations in seconds, sizes in bytes. Everything is
@@ -110,6 +115,7 @@ final class Metrics implements AutoCloseable {
         if (sources.beats()) {
             own();
             cluster();
+            readiness();
             fencing();
             backups(now);
             pool(now);
@@ -177,6 +183,19 @@ final class Metrics implements AutoCloseable {
         gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
         gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner and not in error.", wanted);
         gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
+    }
+
+    private void readiness() {
+        Map<Tags, Integer> gaps = new HashMap<>();
+        if (sources.cluster().isPresent() && sources.nodes().stream().anyMatch(each -> each.readiness() != null)) {
+            ClusterState state = sources.cluster().get().with(
+                    new Progress(-1, 0),
+                    sources.nodes().stream().collect(Collectors.toMap(NodeState::name, each -> each)),
+                    sources.guests().stream().collect(Collectors.toMap(GuestState::name, each -> each)));
+            state.guests().keySet().forEach(guest -> gaps.put(Tags.of("guest", guest), 0));
+            FailoverForecast.of(NodeChecks.aged(state, tally.clocks())).forEach(gap -> gaps.put(Tags.of("guest", gap.guest()), 1));
+        }
+        gauge("holdfast_guest_unprotected", "1 if no other node could start the guest after the loss of its node.", gaps);
     }
 
     private void fencing() {

@@ -242,7 +242,7 @@ final class NodeBeans {
                 new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
-                    tally.silences().read(beat, offset);
+                    tally.heard(beat, offset);
                 }, roles::newest));
         host.onCarrierLoss(agent::beatEarly);
         return agent;
@@ -278,9 +278,11 @@ final class NodeBeans {
 
     @Bean(preDestroy = "close")
     @Singleton
-    DecisionWatch decisionWatch(RecordDecoder decoder, Tally tally, AlertOrders alerts, FenceService fencing, IdsFirst ids) {
+    DecisionWatch decisionWatch(
+            RecordDecoder decoder, Tally tally, AlertOrders alerts, FenceService fencing, ReadinessChecks readiness, IdsFirst ids) {
         Consumer<Decision> counting = tally::decided;
-        return new DecisionWatch(decoder, counting.andThen(fencing::see).andThen(alerts::see), ids::follow, System::nanoTime);
+        return new DecisionWatch(
+                decoder, counting.andThen(fencing::see).andThen(alerts::see).andThen(readiness::see), ids::follow, System::nanoTime);
     }
 
     @Bean(preDestroy = "close")

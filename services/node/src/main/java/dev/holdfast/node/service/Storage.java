@@ -77,6 +77,21 @@ final class Storage implements GuestVolumes {
                 : Optional.of(new Problem("there is no live volume at " + live(guest), driver.isUntouched(guest)));
     }
 
+    /** A directory is promoted by copying it. ZFS needs no room for that, and the state of its pool is in the heartbeats. */
+    @Override
+    public boolean lacksRoom(String guest) {
+        try {
+            if (dataset.isPresent() || driver.hasLive(guest)) {
+                return false;
+            }
+            long free = volumes.toFile().getUsableSpace();
+            // What is half empty has room for a copy of anything: no manifest needs to be read.
+            return free < volumes.toFile().getTotalSpace() / 2 && free < driver.newest(guest).map(StoredSnapshot::bytes).orElse(0L);
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
     @Override
     public Optional<String> promoted(String guest, long epoch) throws IOException {
         return driver.origin(guest).filter(made -> made.epoch() == epoch).map(LiveOrigin::snapshot);

@@ -3,7 +3,9 @@ package dev.holdfast.node.service;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.LongestSilences;
+import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,6 +13,9 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What is counted as it happens. Nothing in it waits: it is called from the thread on which the acknowledgements of
@@ -46,6 +51,7 @@ final class Tally {
     private final Timer acks;
     private final Counter decisions;
     private final LongestSilences silences = new LongestSilences(() -> Duration.ofNanos(System.nanoTime()));
+    private final Map<String, Heartbeat> newest = new ConcurrentHashMap<>();
 
     Tally(MeterRegistry registry, String node) {
         this.registry = registry;
@@ -102,5 +108,15 @@ final class Tally {
                 .tag("guest", guest)
                 .serviceLevelObjectives(FAILOVERS)
                 .register(registry);
+    }
+
+    void heard(Heartbeat beat, long offset) {
+        silences.read(beat, offset);
+        newest.put(beat.node(), beat);
+    }
+
+    /** By the heartbeats that this process has read. */
+    BeatClocks clocks() {
+        return new BeatClocks(node -> Optional.ofNullable(newest.get(node)));
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.recovery.host.NodeMemory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SpareMemoryTest {
 
     private static final long GIB = 1L << 30;
-    private static final String MEMINFO = "MemTotal:  8388608 kB\nMemFree:  1024 kB\nMemAvailable:    4194304 kB\n";
+    private static final NodeMemory MEMORY = new NodeMemory(8 * GIB, 4 * GIB);
 
     @Test
     void roomIsKeptForTheGuestsOfTheOneOtherNodeThatRunsMost() {
@@ -40,9 +41,9 @@ class SpareMemoryTest {
 
     @Test
     void aContainerHasNoMoreThanItsLimitLeaves() {
-        assertThat(SpareMemory.available(MEMINFO, "max\n", "")).isEqualTo(4 * GIB);
-        assertThat(SpareMemory.available(MEMINFO, 3 * GIB + "\n", "anon " + GIB + "\nfile 99\nanon_thp 5\n"))
+        assertThat(SpareMemory.available(MEMORY, "max\n", "")).isEqualTo(4 * GIB);
+        assertThat(SpareMemory.available(MEMORY, 3 * GIB + "\n", "anon " + GIB + "\nfile 99\nanon_thp 5\n"))
                 .isEqualTo(2 * GIB);
-        assertThat(SpareMemory.available("", "", "")).isZero();
+        assertThat(SpareMemory.available(NodeMemory.of("", ""), "", "")).isZero();
     }
 }

@@ -69,13 +69,12 @@ final class Disks {
     }
 
     private void look(MachineDisk disk, Path file) throws IOException {
-        if (!Files.exists(file)) {
-            throw new IOException("disks: there is no " + file + ": " + (disk.kind() == Kind.CDROM
-                    ? "copy the image to this node, or take the disc out of the specification"
-                    : "give 'size' for an empty disk, or bring one with 'holdfast guest import'"));
-        }
         if (disk.kind() == Kind.CDROM) {
             return;
+        }
+        if (!Files.exists(file)) {
+            throw new IOException("disks: there is no " + file
+                    + ": give 'size' for an empty disk, or bring one with 'holdfast guest import'");
         }
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !file.toRealPath().startsWith(volume.toRealPath())) {
             throw new IOException("disks: " + file + " is not a file in the guest's data folder: copy the disk into it");

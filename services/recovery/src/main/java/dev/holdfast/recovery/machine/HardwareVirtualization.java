@@ -1,5 +1,7 @@
 package dev.holdfast.recovery.machine;
 
+import dev.holdfast.recovery.host.Lack;
+import dev.holdfast.recovery.host.Lookups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +46,17 @@ public final class HardwareVirtualization {
         check(isThere(), runAs);
     }
 
+    static void check(List<String> runAs, Lookups lookups) throws IOException {
+        lookups.get(List.of(DEVICE, runAs), List.of(DEVICE), Boolean.class, () -> {
+            check(runAs);
+            return true;
+        });
+    }
+
     static void check(boolean isThere, List<String> runAs) throws IOException {
         if (!isThere) {
-            throw new IOException("accelerator: this node has no hardware virtualization (/dev/kvm): switch on VT-x or AMD-V in its BIOS and "
+            throw new Lack("has no hardware virtualization",
+                    "accelerator: this node has no hardware virtualization (/dev/kvm): switch on VT-x or AMD-V in its BIOS and "
                     + "load kvm_intel or kvm_amd, or give 'accelerator: emulated', which is ten times slower");
         }
         List<String> command = new ArrayList<>(runAs.isEmpty() ? List.of() : List.of("setpriv"));
@@ -60,7 +70,8 @@ public final class HardwareVirtualization {
                         .formatted(OPENS_WITHIN_SECONDS));
             }
             if (opening.exitValue() != 0) {
-                throw new IOException("accelerator: /dev/kvm cannot be opened by the account that the machine runs as: add it to the group kvm");
+                throw new Lack("does not let the machine open /dev/kvm",
+                        "accelerator: /dev/kvm cannot be opened by the account that the machine runs as: add it to the group kvm");
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();

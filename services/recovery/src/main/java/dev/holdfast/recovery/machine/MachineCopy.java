@@ -33,7 +33,7 @@ public final class MachineCopy {
     public static List<String> command(GuestSpec spec, Path volume, String address, MachineSockets sockets)
             throws IOException {
         MachineSpec machine = spec.machine();
-        QemuProgram qemu = QemuProgram.find().orElseThrow(() -> new IOException(MachineProgram.NO_QEMU));
+        QemuProgram qemu = QemuProgram.require();
         if (machine.accelerator() == MachineSpec.Accelerator.KVM) {
             HardwareVirtualization.check(List.of());
         }
@@ -47,6 +47,6 @@ public final class MachineCopy {
         Files.createDirectories(sockets.folder());
         QemuCommand.Here here =
                 new QemuCommand.Here(qemu.path(), qemu.type(machine.type()), volume, address, sockets, firmware, taps);
-        return new QemuCommand(spec.name(), machine, here).arguments();
+        return new QemuCommand(spec.name(), machine, here, Discs.missing(machine, volume, List.of())).arguments();
     }
 }

@@ -4,16 +4,17 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.guard.process.Account;
-import dev.holdfast.guard.process.AccountLookup;
 import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.protocol.Tap;
 import dev.holdfast.guard.qemu.MachineSockets;
+import dev.holdfast.recovery.host.Lookups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -24,8 +25,9 @@ import java.util.stream.Stream;
  * @param account whom it runs as; null for the node's own user
  * @param taps    interfaces that it needs on bridges
  * @param likeness what another node has to have in common to go on with its memory; null if that is not known
+ * @param missingDiscs files of the discs whose drives stay empty
  */
-public record MachineProgram(List<String> command, Account account, List<Tap> taps, Likeness likeness) {
+public record MachineProgram(List<String> command, Account account, List<Tap> taps, Likeness likeness, Set<String> missingDiscs) {
 
     /**
      * The user and group of a machine whose specification names none: on every node the same, as its disks move between
@@ -44,15 +46,17 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
      */
     public static MachineProgram of(GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId)
             throws IOException {
+        return of(spec, live, address, sockets, machineId, Lookups.fresh());
+    }
+
+    /** The same, with what {@link Prerequisites} has looked up. */
+    public static MachineProgram of(
+            GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId, Lookups lookups) throws IOException {
         MachineSpec machine = spec.machine();
-        QemuProgram qemu = QemuProgram.find().orElseThrow(() -> new IOException(NO_QEMU));
-        String type = qemu.type(machine.type());
-        Account account = account(spec);
-        Prerequisites.check(machine, account == null || NativeCalls.effectiveUser() != 0 ? List.of() : account.options());
-        if (!sockets.fit()) {
-            throw new IOException("the path of the node's folder is too long for sockets (107 bytes at most): "
-                    + sockets.serial() + "; move the node to a shorter path");
-        }
+        QemuProgram qemu = QemuProgram.require();
+        String type = qemu.type(machine.type(), lookups);
+        Account account = account(spec, lookups);
+        Set<String> missingDiscs = Discs.missing(machine, live, Prerequisites.runAs(account));
         Disks disks = new Disks(live);
         disks.prepare(machine);
         UefiFiles firmware = machine.firmware() == MachineSpec.Firmware.UEFI ? UefiFiles.of(live) : null;
@@ -64,9 +68,9 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         Map<Integer, String> names = new TreeMap<>();
         taps.forEach((card, tap) -> names.put(card, tap.name()));
         QemuCommand command = new QemuCommand(spec.name(), machine, new QemuCommand.Here(
-                qemu.path(), type, live, address, sockets, firmware, names));
+                qemu.path(), type, live, address, sockets, firmware, names), missingDiscs);
         return new MachineProgram(
-                command.arguments(), account, List.copyOf(taps.values()), likeness(qemu, command));
+                command.arguments(), account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);
     }
 
     private static Likeness likeness(QemuProgram qemu, QemuCommand command) {
@@ -85,11 +89,11 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         return List.copyOf(waiting);
     }
 
-    private static Account account(GuestSpec spec) throws IOException {
+    static Account account(GuestSpec spec, Lookups lookups) throws IOException {
         if (spec.runAs() == null && NativeCalls.effectiveUser() != 0) {
             return null;
         }
-        Account plain = spec.runAs() == null ? new Account(USER, USER, List.of()) : AccountLookup.of(spec.runAs());
+        Account plain = spec.runAs() == null ? new Account(USER, USER, List.of()) : lookups.account(spec.runAs());
         List<Long> groups = new ArrayList<>(plain.groups());
         Path kvm = Path.of("/dev/kvm");
         if (spec.machine().accelerator() == MachineSpec.Accelerator.KVM && Files.exists(kvm)) {

@@ -1,5 +1,7 @@
 package dev.holdfast.recovery.machine;
 
+import dev.holdfast.recovery.host.Lack;
+import dev.holdfast.recovery.host.Lookups;
 import dev.holdfast.recovery.probe.Deadline;
 import java.io.File;
 import java.io.IOException;
@@ -44,6 +46,10 @@ public final class QemuProgram {
                 .map(QemuProgram::new);
     }
 
+    static QemuProgram require() throws Lack {
+        return find().orElseThrow(() -> new Lack("has no QEMU", MachineProgram.NO_QEMU));
+    }
+
     public Path path() {
         return program;
     }
@@ -55,19 +61,24 @@ public final class QemuProgram {
      * @throws IOException if this QEMU does not know it
      */
     String type(String wanted) throws IOException {
-        String known = types();
+        return type(wanted, Lookups.fresh());
+    }
+
+    String type(String wanted, Lookups lookups) throws IOException {
+        String known = lookups.get(program, List.of(program), String.class, this::types);
         if (wanted == null) {
             Matcher newest = NEWEST.matcher(known);
             if (newest.find()) {
                 return newest.group(1);
             }
-            throw new IOException("type: 'qemu-system-x86_64 -machine help' shows no default q35 version: set one, for example pc-q35-7.2");
+            throw new Lack("has a QEMU without a default q35 type",
+                    "type: 'qemu-system-x86_64 -machine help' shows no default q35 version: set one, for example pc-q35-7.2");
         }
         if (Pattern.compile("(?m)^" + Pattern.quote(wanted) + " ").matcher(known).find()) {
             return wanted;
         }
-        throw new IOException("type: the QEMU of this node does not know %s: update it, or leave this node out with 'nodes'"
-                .formatted(wanted));
+        throw new Lack("has a QEMU that does not know " + wanted,
+                "type: the QEMU of this node does not know %s: update it, or leave this node out with 'nodes'".formatted(wanted));
     }
 
     /**

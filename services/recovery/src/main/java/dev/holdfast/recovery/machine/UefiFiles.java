@@ -1,5 +1,6 @@
 package dev.holdfast.recovery.machine;
 
+import dev.holdfast.recovery.host.Lack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,16 @@ record UefiFiles(Path code, Path variables) {
             List.of("/usr/share/edk2/x64/OVMF_CODE.4m.fd", "/usr/share/edk2/x64/OVMF_VARS.4m.fd"),
             List.of("/usr/share/qemu/ovmf-x86_64-code.bin", "/usr/share/qemu/ovmf-x86_64-vars.bin"));
 
+    static void requireInstalled() throws Lack {
+        if (PLACES.stream().noneMatch(place -> place.stream().map(Path::of).allMatch(Files::exists))) {
+            throw new Lack("has no UEFI firmware (OVMF)",
+                    "firmware: uefi needs OVMF, which is not installed here: apt install ovmf (Fedora: edk2-ovmf)");
+        }
+    }
+
     /** Those of a machine; its variables are made if it has none. */
     static UefiFiles of(Path volume) throws IOException {
+        requireInstalled();
         Path variables = volume.resolve(VARIABLES);
         List<String> sizes = new ArrayList<>();
         for (List<String> place : PLACES) {
@@ -46,9 +55,8 @@ record UefiFiles(Path code, Path variables) {
                 sizes.add(Files.size(empty) + " bytes");
             }
         }
-        throw new IOException(sizes.isEmpty()
-                ? "firmware: uefi needs OVMF, which is not installed here: apt install ovmf (Fedora: edk2-ovmf)"
-                : "firmware: %s has %d bytes, and the OVMF of this node wants %s: install the version that the other nodes have"
+        throw new Lack("has another version of OVMF",
+                "firmware: %s has %d bytes, and the OVMF of this node wants %s: install the version that the other nodes have"
                         .formatted(variables, Files.size(variables), String.join(" or ", sizes)));
     }
 }

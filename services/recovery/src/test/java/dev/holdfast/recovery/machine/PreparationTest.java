@@ -68,7 +68,7 @@ class PreparationTest {
                 List.of(new MachineNetwork("no-such-br", Map.of(), null, Model.VIRTIO)), false, HardwareClock.UTC,
                 Accelerator.EMULATED);
 
-        assertThatThrownBy(() -> Prerequisites.check(bridged, List.of()))
+        assertThatThrownBy(() -> Prerequisites.bridges(bridged, List.of()))
                 .hasMessageContaining("this node has no bridge 'no-such-br': create it");
         assertThatThrownBy(() -> Prerequisites.memory(4L << 30, 3L << 30))
                 .hasMessage("memory: the machine needs 4GiB and QEMU some 128MiB more, and this node has 3GiB left: "

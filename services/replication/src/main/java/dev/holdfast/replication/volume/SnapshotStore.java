@@ -40,6 +40,8 @@ final class SnapshotStore {
 
     Optional<StoredSnapshot> newest() throws IOException {
         List<StoredSnapshot> all = all();
+        // Another process may have deleted them.
+        summaries.values().retainAll(all);
         return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
     }
 

@@ -9,6 +9,8 @@ import dev.holdfast.core.health.HealthFacts.Failure;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -52,8 +54,13 @@ public record Overview(
     public ClusterHealth health() {
         boolean cold = state.settings() != null && state.coldStart() != null && state.coldStart().noticed();
         return ClusterHealth.of(new HealthFacts(
-                state, age, undecided, clocks().copies(state), lastFailures, clocks().away(state),
+                NodeChecks.aged(state, clocks()), age, undecided, clocks().copies(state), lastFailures, clocks().away(state),
                 cold ? coldStartLeft() : null, reported));
+    }
+
+    /** Whether each running guest could fail over, by its name; empty if what was read is old. */
+    public Map<String, Protection> protection() {
+        return isCurrent() ? Protection.of(NodeChecks.aged(state, clocks())) : Map.of();
     }
 
     /** Whether what is shown may be called live. */

@@ -1,0 +1,215 @@
+package dev.holdfast.recovery;
+
+import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.readiness.Needs;
+import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.encoding.binding.BindingException;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.recovery.host.Lookups;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks every minute which guests this node could not start, and at once after a change of a guest or a refused start.
+ * It reports what is new, and repeats itself now and then. It has threads of its own, so nothing waits for it.
+ */
+public final class ReadinessWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReadinessWatch.class);
+    private static final Duration EVERY = Duration.ofMinutes(1);
+    private static final Duration TURN = Duration.ofSeconds(5);
+
+    /** A decision is read a moment before or after the state that follows from it. */
+    private static final Duration QUICK_TURN = Duration.ofMillis(100);
+
+    private static final int QUICK_TURNS = 10;
+
+    /** Longer than a check waits for any program. */
+    private static final Duration HANGS_AFTER = Duration.ofSeconds(45);
+
+    private final NodeFacts node;
+    private final Supplier<Collection<GuestState>> guests;
+    private final MemoryForMachines memory;
+    private final Log log;
+    private final Supplier<Duration> clock;
+    private final Lookups lookups;
+    private final GuestChecks checks = new GuestChecks(HANGS_AFTER);
+    private final Thread thread = Thread.ofPlatform().name("readiness").daemon().unstarted(this::run);
+    private final Semaphore woken = new Semaphore(0);
+
+    private Map<String, GuestSpec> checkedSpecs = Map.of();
+    private List<Long> knownRefusals = List.of();
+    private ReadinessReport newest;
+    private ReadinessReport filed;
+    private boolean isDue;
+
+    /** Where the reports go. */
+    @FunctionalInterface
+    interface Log {
+        /** Returns once it is written; false if it cannot be written now. */
+        boolean file(ReadinessReport report) throws InterruptedException;
+    }
+
+    ReadinessWatch(
+            NodeFacts node,
+            Supplier<Collection<GuestState>> guests,
+            MemoryForMachines memory,
+            Log log,
+            Supplier<Duration> clock) {
+        this.node = node;
+        this.guests = guests;
+        this.memory = memory;
+        this.log = log;
+        this.clock = clock;
+        this.lookups = new Lookups(clock);
+    }
+
+    /**
+     * Begins to check, for the incarnation of those facts.
+     *
+     * @param guests as the log shows them by now
+     * @param clock the node's witness clock
+     */
+    public static ReadinessWatch begin(
+            NodeFacts node,
+            Supplier<Collection<GuestState>> guests,
+            GuardClient guard,
+            TopicWriter<ReadinessReport> topic,
+            Supplier<Duration> clock) {
+        ReadinessWatch watch =
+                new ReadinessWatch(node, guests, MemoryForMachines.of(guard), report -> write(topic, report), clock);
+        watch.thread.start();
+        return watch;
+    }
+
+    private static boolean write(TopicWriter<ReadinessReport> topic, ReadinessReport report)
+            throws InterruptedException {
+        try {
+            topic.send(report.node(), report).get();
+            return true;
+        } catch (BindingException | ExecutionException notNow) {
+            // The schemas of an older release are in force, or the log does not answer. Others say so.
+            LOG.debug("The readiness report is not written yet: {}", notNow.toString());
+            return false;
+        }
+    }
+
+    /** A guest has changed, or was refused. Returns at once. */
+    public void wake() {
+        woken.release();
+    }
+
+    private void run() {
+        int quickTurns = 0;
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                try {
+                    turn();
+                } catch (RuntimeException failed) {
+                    LOG.warn("Cannot check which guests this node can start: {}", failed.toString());
+                    Thread.sleep(EVERY);
+                }
+                Duration pause = quickTurns > 0 || newest == null ? QUICK_TURN : TURN;
+                boolean isWoken = woken.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+                woken.drainPermits();
+                quickTurns = isWoken ? QUICK_TURNS : Math.max(0, quickTurns - 1);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Checks and reports, if either is due. */
+    void turn() throws InterruptedException {
+        if (!hasJoined()) {
+            return;
+        }
+        List<GuestState> allowed = guests.get().stream()
+                .filter(guest -> guest.spec().allows(node.node()))
+                .toList();
+        Map<String, GuestSpec> specs = allowed.stream().collect(Collectors.toMap(GuestState::name, GuestState::spec));
+        boolean wasRefused = hasNewRefusal(allowed);
+        if (wasRefused) {
+            lookups.forget();
+            isDue = true;
+        }
+        if (wasRefused || newest == null || !specs.equals(checkedSpecs) || hasPassed(EVERY, newest)) {
+            check(allowed);
+            isDue |= specs.values().stream().anyMatch(spec -> Needs.areNew(checkedSpecs.get(spec.name()), spec));
+            checkedSpecs = specs;
+        }
+        if (isDue && log.file(newest)) {
+            filed = newest;
+            isDue = false;
+        }
+    }
+
+    /** Once the log shows this incarnation, all guests have been read, and the report will count. */
+    private boolean hasJoined() {
+        return newest != null
+                || node.nodes().get().stream()
+                        .anyMatch(each -> each.name().equals(node.node()) && each.isActing(node.incarnation()));
+    }
+
+    private boolean hasNewRefusal(List<GuestState> allowed) {
+        List<Long> epochs = allowed.stream()
+                .filter(guest -> guest.supervised().passedOver().contains(node.node()))
+                .flatMap(guest -> guest.discharged().stream())
+                .filter(ended -> ended.runner().node().equals(node.node()))
+                .map(ended -> ended.runner().epoch())
+                .toList();
+        boolean isNew = !knownRefusals.containsAll(epochs);
+        knownRefusals = epochs;
+        return isNew;
+    }
+
+    private boolean hasPassed(Duration time, ReadinessReport since) {
+        return clock.get().minus(since.at()).compareTo(time) >= 0;
+    }
+
+    private void check(List<GuestState> allowed) throws InterruptedException {
+        Map<String, String> lacks = checks.run(allowed.stream().map(GuestState::spec).toList(), this::lack);
+        sayNews(newest == null ? Map.of() : newest.lacks(), lacks);
+        List<GuestState> machines =
+                allowed.stream().filter(guest -> guest.machineBytes() > 0).toList();
+        long bytes = memory.bytes(node.node(), machines);
+        newest = new ReadinessReport(node.node(), node.incarnation(), clock.get(), memory.rounded(bytes), lacks);
+        isDue |= filed == null
+                || !filed.lacks().equals(lacks)
+                || !machines.isEmpty() && memory.hasLeft(filed.memoryBytes(), bytes)
+                || hasPassed(NodeChecks.REPEATED_AFTER, filed);
+    }
+
+    private Optional<String> lack(GuestSpec spec) {
+        StartGuest supposed = new StartGuest(spec.name(), 1, node.node(), node.incarnation(), false, spec);
+        return new StartCheck(spec, node.placeholders().apply(supposed), node, lookups).ahead();
+    }
+
+    private void sayNews(Map<String, String> before, Map<String, String> now) {
+        now.forEach((guest, lack) -> {
+            if (!lack.equals(before.get(guest))) {
+                LOG.warn("Guest {} could not start here: this node {}", guest, lack);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        checks.close();
+    }
+}
