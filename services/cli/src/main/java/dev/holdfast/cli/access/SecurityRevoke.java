@@ -3,17 +3,21 @@ package dev.holdfast.cli.access;
 import dev.holdfast.cli.security.AccessLog;
 import dev.holdfast.cli.security.Attempt;
 import dev.holdfast.cli.security.ShutOut;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cluster.security.Authority;
 import dev.holdfast.messaging.security.NodeCertificate;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,6 +35,8 @@ import picocli.CommandLine.Parameters;
         })
 final class SecurityRevoke extends AccessVerb {
 
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     @Parameters(
             paramLabel = "FILE|SERIAL",
             arity = "0..1",
@@ -40,6 +46,9 @@ final class SecurityRevoke extends AccessVerb {
     @Option(names = "--node", paramLabel = "NODE", description = "Revoke every certificate of this node's machine.")
     private String node;
 
+    @Mixin
+    private Force force;
+
     @Override
     void change(AccessLog log) {
         if ((certificate == null) == (node == null)) {
@@ -48,6 +57,7 @@ final class SecurityRevoke extends AccessVerb {
         if (node != null) {
             ShutOut shutOut = new ShutOut(log);
             shutOut.requireDispensable(node);
+            costs().require(log.access(), force.applyTo(Plan.shutOut(node)), "--force", PATIENCE);
             shutOut.machineOf(node);
             screen().result("The machine of " + node + " is shut out. Next, with a new machine: ./holdfast node replace " + node,
                     Fields.of("node", node).and("shutOut", true));

@@ -20,6 +20,10 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Cost;
+import dev.holdfast.view.cost.CostFacts;
+import dev.holdfast.view.cost.Costs;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Host;
 import dev.holdfast.view.read.Operator;
@@ -125,6 +129,10 @@ public final class Closing {
                     .filter(node -> state.node(node).isLive())
                     .sorted(Comparator.comparing(node -> Departure.holding(state, node).size()))
                     .toList();
+            List<String> restarting = Cost.names(Costs.of(CostFacts.of(state), Plan.stopWithGuests(live)).ends());
+            if (!restarting.isEmpty()) {
+                progress.accept("These guests stop now, and start again where they are: " + Cost.some(restarting) + ".");
+            }
             live.forEach(node -> require(operator.ask(new OperatorCommand.ShutdownNode(node, ShutdownPolicy.FREEZE, true))));
             if (!Waiting.until(() -> holdNoGuests(state(access), live), within.plus(GuestSpec.LONGEST_STOP_GRACE), BETWEEN_LOOKS)) {
                 throw Failure.failed("some guests do not stop. './holdfast status' says why");

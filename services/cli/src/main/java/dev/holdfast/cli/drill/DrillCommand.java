@@ -6,18 +6,20 @@ import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.decide.DrillRule;
 import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
@@ -99,6 +101,9 @@ public final class DrillCommand extends Verb implements TopCommand {
     private boolean check;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
@@ -175,12 +180,15 @@ public final class DrillCommand extends Verb implements TopCommand {
         hit.forEach(guest -> stage.say(guest.name() + " will be down for " + (isCut ? "up to " : "")
                 + Expected.ofPull(stage.access(), guest.name(), fenced)
                 + ". Data written after its newest replica will be lost"));
+        Plan plan = Plan.of(new OperatorCommand.DrillNode(node, maxLoss));
         if (check) {
-            return checked(DrillRule.againstPulling(state, state.node(node), maxLoss));
+            List<String> against = DrillRule.againstPulling(state, state.node(node), maxLoss);
+            return checked(against.isEmpty() ? costs().against(stage.access(), plan, force, change) : against);
         }
         if (!yes) {
             throw Failure.badInput("--pull " + pull + ": nothing was done. Add --yes to power off the node");
         }
+        costs().require(stage.access(), plan, force, change);
         Instant begun = Instant.now();
         Outcome outcome = new PullDrill(stage, cluster(), maxLoss, within == null ? fenced.plus(RECOVERED_WITHIN) : within)
                 .run(node);
@@ -260,10 +268,10 @@ public final class DrillCommand extends Verb implements TopCommand {
 
     private void show(List<Receipt> receipts, List<String> files, List<String> faults) {
         if (screen().isJson()) {
-            screen().line(Json.line(Fields.of("passed", faults.isEmpty())
+            screen().result("", Fields.of("passed", faults.isEmpty())
                     .and("faults", faults)
                     .and("receipts", receipts.stream().map(each -> ReceiptFields.of(each, config().name())).toList())
-                    .and("files", files)));
+                    .and("files", files));
             return;
         }
         for (int i = 0; i < receipts.size(); i++) {

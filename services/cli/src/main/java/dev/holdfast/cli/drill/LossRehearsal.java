@@ -9,11 +9,13 @@ import dev.holdfast.core.roles.VoterLoss;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** One loss of the node with every role, by silence. The decision maker measures the gap; this only makes the loss happen. */
@@ -33,9 +35,14 @@ final class LossRehearsal {
 
     private final Stage stage;
     private final LocalCluster cluster;
+    private final Consumer<Plan> weigh;
 
-    /** @param cluster null if the nodes have machines of their own: a person pulls the plug then */
-    LossRehearsal(Stage stage, LocalCluster cluster) {
+    /**
+     * @param cluster null if the nodes have machines of their own: a person pulls the plug then
+     * @param weigh refuses a loss that would end guests
+     */
+    LossRehearsal(Stage stage, LocalCluster cluster, Consumer<Plan> weigh) {
+        this.weigh = weigh;
         this.stage = stage;
         this.cluster = cluster;
     }
@@ -47,6 +54,7 @@ final class LossRehearsal {
      */
     VoterLoss run() {
         String node = awaitLeader();
+        weigh.accept(Plan.of(new DrillNode(node, null)));
         stage.ask(new DrillNode(node, null));
         stage.say("waiting until " + node + " holds every role");
         if (!stage.await(state -> isReady(state, node), GATHERED_WITHIN)) {

@@ -2,6 +2,7 @@ package dev.holdfast.cli.drill;
 
 import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.core.decide.GapRules;
@@ -50,6 +51,9 @@ public final class RehearseCommand extends Verb {
     private boolean yes;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
@@ -67,7 +71,10 @@ public final class RehearseCommand extends Verb {
             requireRoles(reader.state(), LastBeats.read(access));
             Operator operator =
                     new Operator(access, change.who(), GapRules.REHEARSAL + ", " + change.why(), change.timeout());
-            LossRehearsal rehearsal = new LossRehearsal(new Stage(access, operator, screen()::progress), local);
+            LossRehearsal rehearsal = new LossRehearsal(
+                    new Stage(access, operator, screen()::progress),
+                    local,
+                    plan -> costs().require(access, plan, force, change));
             for (int run = 1; run <= runs; run++) {
                 VoterLoss loss = rehearsal.run();
                 screen().progress("run " + run + " of " + runs + ": the log stood still for "

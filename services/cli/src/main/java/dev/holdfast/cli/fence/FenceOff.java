@@ -2,7 +2,9 @@ package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
@@ -43,6 +45,9 @@ public final class FenceOff extends FenceVerb {
     private Duration wait;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
@@ -50,7 +55,9 @@ public final class FenceOff extends FenceVerb {
         knownNode(node);
         try (ClusterAccess access = access()) {
             levelsOf(stateOf(new StateReader(access)), node);
-            return follow(access, change, new OperatorCommand.CutPower(node, withGuests), wait);
+            var request = new OperatorCommand.CutPower(node, withGuests);
+            costs().require(access, Plan.of(request), force, change);
+            return follow(access, change, request, wait);
         }
     }
 }

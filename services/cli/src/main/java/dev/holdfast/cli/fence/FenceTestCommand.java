@@ -2,9 +2,11 @@ package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
@@ -44,6 +46,9 @@ public final class FenceTestCommand extends FenceVerb {
     private Duration wait;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
@@ -58,7 +63,9 @@ public final class FenceTestCommand extends FenceVerb {
                     .findFirst()
                     .orElseThrow(() -> Failure.badInput(
                             "--level '" + level + "': the levels of " + node + " are " + String.join(", ", names)));
-            return follow(access, change, new OperatorCommand.TestFencing(node, chosen), wait);
+            var request = new OperatorCommand.TestFencing(node, chosen);
+            costs().require(access, Plan.of(request), force, change);
+            return follow(access, change, request, wait);
         }
     }
 }

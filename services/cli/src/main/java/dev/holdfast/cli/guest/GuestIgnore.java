@@ -1,7 +1,10 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.cost.Plan;
+import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
 import picocli.CommandLine.Command;
 
@@ -15,6 +18,11 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest ignore shop-db --why 'manual repair'")
 final class GuestIgnore extends GuestChange {
+
+    @Override
+    protected void weigh(ClusterAccess access, Change change, String guest) {
+        costs().warn(access, Plan.of(new OperatorCommand.RequestIgnore(guest)));
+    }
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {

@@ -12,6 +12,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.NodeHttp;
 import dev.holdfast.view.read.Operator;
@@ -38,9 +39,10 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
     /**
      * Drains the node and puts the address on the log.
      *
+     * @param weigh refuses the restart if it would end guests
      * @return empty if it is there already
      */
-    Optional<Operator.Answer> file(Change change, Duration within) {
+    Optional<Operator.Answer> file(Change change, Duration within, Consumer<Plan> weigh) {
         ClusterState state = state();
         if (address.equals(state.settings().addresses().get(node))) {
             return Optional.empty();
@@ -55,8 +57,9 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
             if (!servesThere()) {
                 warnOfRoutes(state);
                 await(this::notReady, within, "Nothing was changed: a node moves only while all nodes are live and in sync");
-                new Drain(access, change.operator(access), progress)
-                        .run(new OperatorCommand.ShutdownNode(node, ShutdownPolicy.FAILOVER, false), within);
+                var drain = new OperatorCommand.ShutdownNode(node, ShutdownPolicy.FAILOVER, false);
+                weigh.accept(Plan.restart(drain));
+                new Drain(access, change.operator(access), progress).run(drain, within);
                 awaitGuests(state, within);
             }
         }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says that a node is to be stopped, and waits until none of its guests needs it any more. */
 final class Drain {
@@ -65,7 +66,10 @@ final class Drain {
     }
 
     private List<GuestState> holding(String node) {
-        return Departure.holding(state(), node);
+        ClusterState state = state();
+        // One that is on its way to the node arrives first, and then leaves again.
+        Stream<GuestState> arriving = state.guests().values().stream().filter(guest -> node.equals(guest.destination()));
+        return Stream.concat(Departure.holding(state, node).stream(), arriving).distinct().toList();
     }
 
     private ClusterState state() {

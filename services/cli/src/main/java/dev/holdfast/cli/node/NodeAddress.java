@@ -5,6 +5,7 @@ import dev.holdfast.cli.local.ClusterFile;
 import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
@@ -56,6 +57,9 @@ final class NodeAddress extends Verb {
     private Duration wait;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
@@ -77,7 +81,8 @@ final class NodeAddress extends Verb {
         }
         try (ClusterAccess access = access()) {
             AddressChange move = new AddressChange(access, config, node, address, screen()::progress);
-            Optional<Operator.Answer> refused = move.file(change, wait).filter(answer -> !answer.accepted());
+            Optional<Operator.Answer> refused = move.file(change, wait, plan -> costs().require(access, plan, force, change))
+                    .filter(answer -> !answer.accepted());
             if (refused.isPresent()) {
                 return Change.show(screen(), refused.get());
             }

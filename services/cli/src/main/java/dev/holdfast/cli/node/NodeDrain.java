@@ -3,6 +3,7 @@ package dev.holdfast.cli.node;
 import dev.holdfast.cli.local.ClusterFile;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
@@ -12,11 +13,14 @@ import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Cost;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,6 +60,9 @@ final class NodeDrain extends Verb {
     private Duration drainTimeout;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
@@ -82,11 +89,16 @@ final class NodeDrain extends Verb {
     }
 
     private int drain(ClusterAccess made, String name) {
+        ShutdownNode request = new ShutdownNode(name, policy, reboot);
         try (ClusterAccess access = made) {
-            new Drain(access, change.operator(access), screen()::progress)
-                    .run(new ShutdownNode(name, policy, reboot), drainTimeout);
+            costs().require(access, Plan.of(request), force, change);
+            new Drain(access, change.operator(access), screen()::progress).run(request, drainTimeout);
         }
-        screen().result(name + " may be stopped.", Fields.of("node", name).and("drained", true));
+        List<String> ending = policy.resolved(reboot) == ShutdownPolicy.FREEZE ? List.of() : Cost.names(costs().found().ends());
+        boolean isNeeded = !ending.isEmpty() && (policy == ShutdownPolicy.MIGRATE || costs().found().losesQuorum());
+        screen().result(
+                name + (isNeeded ? " is drained, but its stop would end " + Cost.some(ending) + "." : " may be stopped."),
+                Fields.of("node", name).and("drained", true));
         return ExitCode.OK;
     }
 }

@@ -1,8 +1,12 @@
 package dev.holdfast.cli.node;
 
+import dev.holdfast.cli.local.LocalAccess;
+import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.cli.local.LocalNode;
 import dev.holdfast.cli.local.Pulled;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Span;
 import java.util.List;
@@ -22,7 +26,12 @@ final class NodeKill extends Verb {
 
     @Override
     public Integer call() {
-        Pulled pulled = cluster().kill(nodes.toArray(String[]::new));
+        LocalCluster cluster = cluster();
+        boolean isAnyOn = !nodes.stream().map(cluster::node).filter(LocalNode::isOn).toList().isEmpty();
+        if (isAnyOn && LocalAccess.missingVoters(cluster).awaited().isEmpty()) {
+            costs().warn(() -> LocalAccess.to(cluster), Plan.kill(nodes));
+        }
+        Pulled pulled = cluster.kill(nodes.toArray(String[]::new));
         String names = String.join(", ", nodes);
         screen().result(
                 pulled.killed().isEmpty()

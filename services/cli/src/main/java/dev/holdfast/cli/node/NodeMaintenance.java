@@ -1,9 +1,11 @@
 package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.EndMaintenance;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,12 +38,18 @@ final class NodeMaintenance extends Verb {
     private String node;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     @Override
     public Integer call() {
         knownNode(node);
         try (ClusterAccess access = access()) {
+            if (to == Switch.ON) {
+                costs().require(access, Plan.of(new BeginMaintenance(node)), force, change);
+            }
             return Change.show(screen(), change.operator(access)
                     .ask(to == Switch.ON ? new BeginMaintenance(node) : new EndMaintenance(node)));
         }

@@ -10,6 +10,7 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
@@ -52,6 +53,7 @@ final class NodeRemove extends Verb {
             ClusterSettings present = new SettingsReader(access).inForce();
             Operator.Answer answer = null;
             if (present.nonVoter(node).isPresent()) {
+                costs().warn(access, Plan.remove(node));
                 answer = change.operator(access).change(present.next(
                         present.nonVoters().stream().filter(other -> !other.name().equals(node)).toList(),
                         change.who(), change.why()));

@@ -14,6 +14,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
@@ -59,8 +60,9 @@ final class NodeReplace extends Verb {
             if (config.secure()) {
                 shutOut.requireReplaceable(node);
             }
-            Operator.Answer answer =
-                    change.operator(access).ask(new ReplaceNode(node, machine.machineId().toString()));
+            ReplaceNode request = new ReplaceNode(node, machine.machineId().toString());
+            costs().warn(access, Plan.of(request));
+            Operator.Answer answer = change.operator(access).ask(request);
             if (!answer.accepted()) {
                 return Change.show(screen(), answer);
             }

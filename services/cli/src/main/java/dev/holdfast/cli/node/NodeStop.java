@@ -11,12 +11,14 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,8 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "stop",
         description = {
             "Move the guests off a node, then stop it.",
-            "By default the guests move without data loss; see --policy. If guests still need the node, or the log does not answer, the "
-                    + "command fails and the node keeps running. --no-drain stops it anyway.",
+            "By default the guests move without data loss; see --policy. If guests still need the node or its vote, or the log does not "
+                    + "answer, the command fails and the node keeps running. --no-drain stops it anyway.",
             "To stop a node that has its own machine, run the command there and give the node's folder. "
                     + "Its service manager sees a clean exit.",
         },
@@ -92,9 +94,7 @@ final class NodeStop extends Verb {
         if (!here.isOn()) {
             return offAlready(name);
         }
-        if (!noDrain) {
-            drain(ClusterAccess.asNode(here.config(), folder), name);
-        }
+        prepare(() -> ClusterAccess.asNode(here.config(), folder), name);
         screen().progress("stopping " + name + " ...");
         here.stop(stopTimeout);
         return stopped(name);
@@ -106,19 +106,23 @@ final class NodeStop extends Verb {
         if (victim.processes().isEmpty()) {
             return offAlready(node);
         }
-        if (!noDrain) {
-            drain(LocalAccess.to(cluster), node);
-        }
+        prepare(() -> LocalAccess.to(cluster), node);
         screen().progress("stopping " + node + " ...");
         cluster.stopNode(node, stopTimeout);
         return stopped(node);
     }
 
     /** Fails while guests still need the node: it is not stopped then. */
-    private void drain(ClusterAccess way, String name) {
-        try (ClusterAccess access = way) {
-            new Drain(access, change.operator(access), screen()::progress)
-                    .run(new ShutdownNode(name, policy, reboot), drainTimeout);
+    private void prepare(Supplier<ClusterAccess> way, String name) {
+        if (noDrain) {
+            costs().warn(way, Plan.stopWithGuests(List.of(name)));
+            return;
+        }
+        ShutdownNode request = new ShutdownNode(name, policy, reboot);
+        try (ClusterAccess access = way.get()) {
+            costs().require(access, Plan.stop(request), "--no-drain", change.timeout());
+            new Drain(access, change.operator(access), screen()::progress).run(request, drainTimeout);
+            costs().requireStill(access, Plan.stop(request), "--no-drain", change.timeout());
         }
     }
 

@@ -161,7 +161,7 @@ public final class AccessLog {
         }
     }
 
-    ClusterAccess access() {
+    public ClusterAccess access() {
         return access;
     }
 

@@ -5,6 +5,10 @@ import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Cost;
+import dev.holdfast.view.cost.CostFacts;
+import dev.holdfast.view.cost.Costs;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.StateReader;
 import java.util.List;
 
@@ -42,8 +46,10 @@ public final class ShutOut {
                 .filter(other -> !other.equals(node) && voters.contains(other) && state.node(other).isLive())
                 .toList();
         if (!Majority.reached(left.size(), voters.size())) {
+            List<String> ending = Cost.names(Costs.of(CostFacts.of(state), Plan.shutOut(node)).ends());
             throw Failure.failed("without " + node + ", " + left.size() + " of " + voters.size()
-                    + " voters are live, and every guest would stop. Start the other voters first");
+                    + " voters are live, and every guest would stop" + (ending.isEmpty() ? "" : ": " + Cost.some(ending))
+                    + ". Start the other voters first");
         }
     }
 

@@ -17,9 +17,13 @@ public abstract class GuestChange extends Verb {
     /** Asks. */
     protected abstract Operator.Answer ask(Operator operator, String guest);
 
+    /** Says what it will cost, if it can cost anything. */
+    protected void weigh(ClusterAccess access, Change asked, String name) {}
+
     @Override
     public final Integer call() {
         try (ClusterAccess access = access()) {
+            weigh(access, change, guest);
             return Change.show(screen(), ask(change.operator(access), guest));
         }
     }

@@ -26,6 +26,8 @@ public abstract class Verb implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    private CostCheck costs;
+
     /** Whether the user said which folder that is. */
     protected final boolean isDataNamed() {
         return root().isDataNamed();
@@ -119,7 +121,15 @@ public abstract class Verb implements Callable<Integer> {
     }
 
     protected final Screen screen() {
-        return new Screen(spec.commandLine().getOut(), spec.commandLine().getErr(), root().format());
+        return new Screen(spec.commandLine().getOut(), spec.commandLine().getErr(), root().format(), costs().fields());
+    }
+
+    /** Whatever takes a vote, a replica or room away asks this first. Its result then has the cost as fields. */
+    protected final CostCheck costs() {
+        if (costs == null) {
+            costs = new CostCheck(this::screen);
+        }
+        return costs;
     }
 
     protected final CommandSpec spec() {

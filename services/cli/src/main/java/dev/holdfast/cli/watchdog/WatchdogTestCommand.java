@@ -3,6 +3,7 @@ package dev.holdfast.cli.watchdog;
 import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guard.WatchdogState;
 import dev.holdfast.core.guest.DurationText;
@@ -12,6 +13,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
@@ -50,6 +52,9 @@ final class WatchdogTestCommand extends Verb {
     private Duration within;
 
     @Mixin
+    private Force force;
+
+    @Mixin
     private Change change;
 
     private String shown;
@@ -59,6 +64,7 @@ final class WatchdogTestCommand extends Verb {
     public Integer call() {
         knownNode(node);
         try (ClusterAccess access = access()) {
+            costs().require(access, Plan.of(new TestWatchdog(node)), force, change);
             Operator.Answer answer = change.operator(access).ask(new TestWatchdog(node));
             if (!answer.accepted()) {
                 return Change.show(screen(), answer);

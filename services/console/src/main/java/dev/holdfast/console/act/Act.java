@@ -59,6 +59,14 @@ enum Act {
         };
     }
 
+    /** Whether it can take a replica or room from a guest that it does not name, or end one unasked. */
+    boolean mayCost() {
+        return switch (this) {
+            case START, SWITCH_OVER, MAINTENANCE_ON -> true;
+            default -> false;
+        };
+    }
+
     boolean needsReason() {
         return switch (this) {
             case CLAIM, RELEASE, TAKE_OVER, TEST_ALERT, BACK_UP, PROVE -> false;

@@ -88,6 +88,16 @@ final class ActRoutes {
                 return question(BAD_FORM, form, visitor, reading, List.of(), errors);
             }
             OperatorCommand command = form.command(visitor, reading.at());
+            Optional<List<String>> refusal = CostNotes.refusal(command.request(), reading.overview());
+            if (refusal.isPresent()) {
+                return notSent(
+                        CONFLICT,
+                        intent,
+                        visitor,
+                        "Refused: guests would end",
+                        reading.secrets().masked(String.join(" ", refusal.get())),
+                        intent.question(null));
+            }
             names.remember(visitor, command.who());
             outbox.send(visitor, command);
             return new Response.Redirect(intent.answer(form.id()));

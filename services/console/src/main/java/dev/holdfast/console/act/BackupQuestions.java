@@ -7,6 +7,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.backup.GuestBackups;
+import dev.holdfast.view.cost.DryRun;
 import dev.holdfast.view.output.Size;
 import java.util.ArrayList;
 import java.util.List;

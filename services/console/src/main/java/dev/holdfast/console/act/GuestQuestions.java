@@ -8,6 +8,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.view.cost.DryRun;
 import dev.holdfast.view.overview.SnapshotText;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,8 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.cost.Cost;
+import dev.holdfast.view.cost.DryRun;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.overview.Overview;
 import java.time.Duration;
@@ -44,10 +46,10 @@ final class NodeQuestions {
             facts.add("No guest runs on node " + name + ".");
         }
         if (!moving.isEmpty()) {
-            facts.add("Moves to another node: " + some(moving) + ". A guest stops for its move and loses no data.");
+            facts.add("Moves to another node: " + Cost.some(moving) + ". A guest stops for its move and loses no data.");
         }
         if (!staying.isEmpty()) {
-            facts.add("Cannot move now, and stays on node " + name + ": " + some(staying) + ".");
+            facts.add("Cannot move now, and stays on node " + name + ": " + Cost.some(staying) + ".");
         }
         facts.add("Node " + name + " takes no guests until a person ends the maintenance, also after a reboot.");
         return Question.of("Begin maintenance of node " + name + "?", facts, "Begin maintenance");
@@ -67,7 +69,7 @@ final class NodeQuestions {
                         "Node " + name + " takes guests again" + (node.isLive() ? "." : " when it is back."),
                         returning.isEmpty()
                                 ? "No guest moves now."
-                                : "Moves back to it, and stops for that move: " + some(returning) + "."),
+                                : "Moves back to it, and stops for that move: " + Cost.some(returning) + "."),
                 "End maintenance");
     }
 
@@ -126,10 +128,5 @@ final class NodeQuestions {
                 .filter(guest -> guest.mayRunOn(name))
                 .map(GuestState::name)
                 .toList();
-    }
-
-    private static String some(List<String> guests) {
-        return String.join(", ", guests.subList(0, Math.min(GUESTS_NAMED, guests.size())))
-                + (guests.size() > GUESTS_NAMED ? " and " + (guests.size() - GUESTS_NAMED) + " more" : "");
     }
 }

@@ -25,6 +25,13 @@ final class Questions {
                                             + " does not allow it any more. Go back to see that state."
                                     : "This cluster has no " + intent.subject() + "."));
         }
+        Question question = plain(intent, reading, person);
+        return question.isPossible() ? CostNotes.addTo(question, intent, overview) : question;
+    }
+
+    private static Question plain(Intent intent, Reading reading, String person) {
+        Overview overview = reading.overview();
+        ClusterState state = overview.state();
         String name = intent.name();
         AttentionQuestions attention = new AttentionQuestions(state, intent.subject());
         return switch (intent.act()) {

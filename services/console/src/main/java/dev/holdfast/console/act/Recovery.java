@@ -4,6 +4,7 @@ import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.cost.DryRun;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.overview.SnapshotText;
 import java.util.Optional;

@@ -2,15 +2,22 @@ package dev.holdfast.view.output;
 
 import dev.holdfast.core.message.PlainText;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Where a command writes.
  *
  * @param out results
  * @param err progress, warnings and errors
+ * @param added fields that a result has after its own
  */
-public record Screen(PrintWriter out, PrintWriter err, OutputFormat format) {
+public record Screen(PrintWriter out, PrintWriter err, OutputFormat format, Map<String, Object> added) {
+
+    public Screen(PrintWriter out, PrintWriter err, OutputFormat format) {
+        this(out, err, format, Map.of());
+    }
 
     public boolean isJson() {
         return format == OutputFormat.JSON;
@@ -24,7 +31,9 @@ public record Screen(PrintWriter out, PrintWriter err, OutputFormat format) {
 
     /** Prints one result: a sentence for people, fields for programs. */
     public void result(String sentence, Fields fields) {
-        out.println(isJson() ? Json.line(fields.map()) : PlainText.lines(Wording.here(sentence)));
+        Map<String, Object> all = new LinkedHashMap<>(fields.map());
+        added.forEach(all::putIfAbsent);
+        out.println(isJson() ? Json.line(all) : PlainText.lines(Wording.here(sentence)));
         out.flush();
     }
 

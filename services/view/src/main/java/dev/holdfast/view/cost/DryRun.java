@@ -1,4 +1,4 @@
-package dev.holdfast.console.act;
+package dev.holdfast.view.cost;
 
 import dev.holdfast.core.decide.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
@@ -13,11 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the decision maker would decide on a request now. A question is built from it, so it repeats no rule. */
-record DryRun(ClusterState after, List<Event> events) {
+/** What the decision maker would decide on a request now. Whoever asks it repeats no rule. */
+public record DryRun(ClusterState after, List<Event> events) {
 
-    static DryRun of(ClusterState state, OperatorCommand.Request request) {
-        OperatorCommand command = new OperatorCommand("dry run", "console", "", Instant.EPOCH, request);
+    public static DryRun of(ClusterState state, OperatorCommand.Request request) {
+        OperatorCommand command = new OperatorCommand("dry run", "nobody", "", Instant.EPOCH, request);
         Position nowhere = new Position(TopicCatalogue.OPERATOR_COMMANDS.name(), 0);
         DecisionMaker.Outcome outcome =
                 DecisionMaker.decide(state, new Input(nowhere, false, request.target(), command));
@@ -26,11 +26,15 @@ record DryRun(ClusterState after, List<Event> events) {
                 outcome.decisions().stream().map(Decision::event).toList());
     }
 
-    CommandAnswered answer() {
+    public CommandAnswered answer() {
         return events(CommandAnswered.class).findFirst().orElseThrow();
     }
 
-    <E extends Event> Stream<E> events(Class<E> kind) {
+    boolean isRefused() {
+        return events(CommandAnswered.class).anyMatch(answer -> !answer.accepted());
+    }
+
+    public <E extends Event> Stream<E> events(Class<E> kind) {
         return events.stream().filter(kind::isInstance).map(kind::cast);
     }
 }

@@ -1,0 +1,56 @@
+package dev.holdfast.view.cost;
+
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Fold;
+import dev.holdfast.core.state.Move;
+import dev.holdfast.core.state.Observation;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A switchover as if it were over.
+ *
+ * @param state in which the guest takes room on the target alone, and has left a replica behind
+ */
+record Arrival(ClusterState state, String guest, String target) {
+
+    /** Empty if the request does not move the guest now. */
+    static Optional<Arrival> of(DryRun run, String guest) {
+        return run.events(GuestEvent.StopGuest.class)
+                .filter(stop -> stop.guest().equals(guest))
+                .findFirst()
+                .flatMap(stop -> Move.plannedTarget(stop.reason())
+                        .map(target -> new Arrival(arrived(run.after(), stop, target), guest, target)));
+    }
+
+    /** What the target's own check says against the start. */
+    Optional<String> lack() {
+        return Optional.ofNullable(state.guests().get(guest).lacks().get(target))
+                .filter(_ -> NodeChecks.isCurrent(state.node(target)))
+                .map(lack -> target + " " + lack);
+    }
+
+    private static ClusterState arrived(ClusterState state, GuestEvent.StopGuest stop, String target) {
+        Runner runner = new Runner(stop.node(), stop.incarnation(), stop.epoch());
+        Snapshot replica = state.guests().get(stop.guest()).replicas().get(target);
+        ClusterState stopped = Fold.apply(
+                state,
+                new GuestEvent.RunnerDischarged(stop.guest(), runner, GuestEvent.Ending.ASKED, null, null, "dry run"));
+        var sentBack =
+                new ReplicaReport.Replicated(stop.guest(), stop.node(), stop.incarnation(), replica, 0, Duration.ZERO);
+        return Fold.apply(
+                Observation.replicated(stopped, sentBack),
+                new GuestEvent.PromoteReplica(
+                        stop.guest(),
+                        state.epochs() + 1,
+                        target,
+                        state.node(target).incarnation(),
+                        replica,
+                        Duration.ZERO));
+    }
+}
