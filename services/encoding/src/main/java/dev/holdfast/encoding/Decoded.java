@@ -9,7 +9,13 @@ public sealed interface Decoded {
      * @param summary the line that was written with it
      * @param body a record of {@code services/core} or of this module
      */
-    record Value(String summary, Record body) implements Decoded {}
+    record Value(String summary, Record body) implements Decoded {
+
+        public Value {
+            // Older releases wrote the login of a registry into it.
+            summary = body instanceof RegisteredSchemas ? RegisteredSchemas.withoutLogin(summary) : summary;
+        }
+    }
 
     /**
      * Nothing of ours, or nothing this release understands.

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * of any release knows these before it has read this.
  *
  * @param version 1 for the first, one more with each; the highest holds
- * @param registryUrl for people; empty without a registry
+ * @param registryUrl for people; empty without a registry. A login in it is dropped, also from what an older release stored
  */
 public record RegisteredSchemas(long version, String registryUrl, List<RegisteredSchema> schemas) implements Message {
 
@@ -27,7 +27,13 @@ public record RegisteredSchemas(long version, String registryUrl, List<Registere
     public static final String KEY = "schemas";
 
     public RegisteredSchemas {
+        registryUrl = withoutLogin(registryUrl);
         schemas = List.copyOf(schemas);
+    }
+
+    /** The URL without {@code user:password@}, as it may be stored or shown. */
+    public static String withoutLogin(String url) {
+        return url.replaceFirst("://[^/]*@", "://");
     }
 
     /**

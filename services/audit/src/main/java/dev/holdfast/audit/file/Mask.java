@@ -78,6 +78,11 @@ public final class Mask {
         return !passwords.isEmpty();
     }
 
+    /** Whether the text holds a password that is to be masked. */
+    boolean meetsPasswordIn(String text) {
+        return masksPasswords && !Passwords.masked("", text, this::standIn).equals(text);
+    }
+
     private String standIn(String password) {
         return Passwords.MASK + passwords.computeIfAbsent(password, _ -> passwords.size() + 1);
     }

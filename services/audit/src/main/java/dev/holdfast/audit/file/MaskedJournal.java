@@ -8,12 +8,14 @@ import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
+import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.journal.Chain;
 import dev.holdfast.encoding.journal.StateHash;
 import dev.holdfast.encoding.signature.SignedRecord;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -100,7 +102,8 @@ public final class MaskedJournal {
         }
     }
 
-    private JournalInput masked(JournalInput input) {
+    private JournalInput masked(JournalInput stored) {
+        JournalInput input = withoutRegistryLogin(stored);
         if (mask.names().isEmpty() && SignedRecord.isOn(input.at().topic())) {
             return input;
         }
@@ -109,6 +112,21 @@ public final class MaskedJournal {
         return new JournalInput(
                 input.entry(), input.version(), input.at(), input.recordedAt(), mask.bytes(input.key()),
                 masked(codecs.named(input.at().topic()), input.value()), headers, mask.text(input.says()));
+    }
+
+    /** Older releases stored the whole URL of a registry. Reading the record drops the login. */
+    private JournalInput withoutRegistryLogin(JournalInput input) {
+        ValueCodec settings = codecs.of(TopicCatalogue.CLUSTER_SETTINGS);
+        if (input.at().topic().equals(TopicCatalogue.CLUSTER_SETTINGS.name())
+                && input.value() != null
+                && settings.decode(input.value()) instanceof Decoded.Value decoded
+                && decoded.body() instanceof RegisteredSchemas schemas
+                && mask.meetsPasswordIn(new String(input.value(), StandardCharsets.ISO_8859_1))) {
+            return new JournalInput(
+                    input.entry(), input.version(), input.at(), input.recordedAt(), input.key(), settings.encode(schemas),
+                    input.headers(), RegisteredSchemas.withoutLogin(input.says()));
+        }
+        return input;
     }
 
     private byte[] masked(Optional<ValueCodec> codec, byte[] value) {

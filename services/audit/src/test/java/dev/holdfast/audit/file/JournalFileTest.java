@@ -1,12 +1,19 @@
 package dev.holdfast.audit.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.audit.Recorded;
 import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
+import dev.holdfast.core.event.JournalEntry;
+import dev.holdfast.core.event.JournalEntry.JournalInput;
+import dev.holdfast.core.event.Position;
+import dev.holdfast.encoding.RegisteredSchemas;
+import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.journal.Chain;
+import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.simulator.journal.SimulatedJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -160,5 +168,23 @@ class JournalFileTest {
     void aGuestNamedLikeANodeCannotBeMasked() {
         assertThatThrownBy(() -> Mask.of(java.util.Set.of("a", "db"), java.util.Set.of("a", "b")))
                 .hasMessageContaining("guest 'a' has the name of a node");
+    }
+
+    @Test
+    void theLoginOfARegistryThatAnOlderReleaseStoredIsNeitherShownNorExported() throws IOException {
+        ValueCodec settings = Recorded.CODECS.of(TopicCatalogue.CLUSTER_SETTINGS);
+        byte[] stored = new String(settings.encode(new RegisteredSchemas(1, "http://me-sesame.registry", List.of())), ISO_8859_1)
+                .replace("me-sesame.", "me:sesame@")
+                .getBytes(ISO_8859_1);
+        byte[] entry = Recorded.CODECS.of(TopicCatalogue.AUDIT_JOURNAL).encode(new JournalInput(
+                1, JournalEntry.VERSION, new Position("cluster.settings", 0), Instant.EPOCH, null, stored, Map.of(),
+                "schema ids v1: 0 schemas registered at http://me:sesame@registry"));
+        List<String> exported = new ArrayList<>();
+
+        new MaskedJournal(Mask.ofPasswords(), Recorded.CODECS, value -> exported.add(new String(value, ISO_8859_1))).add(entry);
+
+        assertThat(settings.decode(stored).toString()).contains("http://registry").doesNotContain("sesame");
+        assertThat(MaskedJournal.hasPasswords(Recorded.CODECS, List.of(entry).iterator(), 1)).isTrue();
+        assertThat(exported).singleElement().asString().contains("http://registry").doesNotContain("sesame");
     }
 }

@@ -13,6 +13,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
@@ -163,9 +164,9 @@ public final class UpCommand extends Verb implements TopCommand {
 
     private void refuse(String option, Object asked, Object is) {
         if (asked != null && !asked.equals(is)) {
-            throw Failure.badInput(option + " " + asked + ": the cluster in " + data() + " was made with "
+            throw Failure.badInput(Passwords.masked(option + " " + asked + ": the cluster in " + data() + " was made with "
                     + (is == null ? "none" : is) + ", and 'up' cannot change that. Leave the option out, or choose another folder with "
-                    + "--data");
+                    + "--data"));
         }
     }
 }

@@ -264,6 +264,11 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     private static void requireHttp(URI url) {
         InvalidConfig.require(url.getHost() != null && Set.of("http", "https").contains(String.valueOf(url.getScheme())),
-                "registryUrl", url, "must be an http or https URL with a host, or left out");
+                "registryUrl", shown(url.toString()), "must be an http or https URL with a host, or left out");
+    }
+
+    /** A URL that is refused may have any character in its password. */
+    static String shown(String url) {
+        return url.replaceFirst("(^|//)[^/]*:(?!//).*@", "$1");
     }
 }

@@ -141,7 +141,7 @@ public final class ConfigFile {
         try {
             return URI.create(text);
         } catch (IllegalArgumentException malformed) {
-            throw new InvalidConfig("registryUrl", text, "must be a URL: " + malformed.getMessage());
+            throw new InvalidConfig("registryUrl", ClusterConfig.shown(text), "must be a URL, with special characters written as %XX");
         }
     }
 

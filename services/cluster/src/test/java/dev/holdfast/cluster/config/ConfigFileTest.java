@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +160,15 @@ class ConfigFileTest {
     void aRegistryThatIsNoWebAddressIsRefused() {
         assertThatThrownBy(() -> read(GOOD + "registryUrl: ftp://x\n"))
                 .hasMessageContaining("registryUrl = 'ftp://x': must be an http or https URL");
+    }
+
+    @Test
+    void aRefusedRegistryIsShownWithoutItsPassword() {
+        for (String url : List.of("ftp://me:sesame@x", "http://me:sesame%@x", "http://me:ses/@ame@x", "me:sesame@x")) {
+            assertThatThrownBy(() -> read(GOOD + "registryUrl: " + url + "\n"))
+                    .hasMessageContaining("x': must be")
+                    .hasMessageNotContainingAny("ses", "ame@");
+        }
     }
 
     @Test

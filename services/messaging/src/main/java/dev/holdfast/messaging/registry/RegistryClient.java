@@ -24,7 +24,9 @@ public final class RegistryClient implements AutoCloseable {
     private static final int ASKED_AT_MOST = 3;
     private static final Duration BETWEEN = Duration.ofMillis(500);
 
+    /** Without its login, which only {@link #login} knows. */
     private final URI url;
+
     private final RegistryHttp http;
     private final RegistryLogin login;
 
@@ -38,13 +40,13 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     RegistryClient(URI url, RegistryAccess access, Duration answerWithin) {
-        this.url = url;
+        this.url = URI.create(RegisteredSchemas.withoutLogin(url.toString()));
         try {
             this.http = new RegistryHttp(access, answerWithin);
             this.login = new RegistryLogin(url, access, http);
         } catch (RuntimeException unusable) {
             throw new RegistryException(
-                    "schema registry " + url + ": " + access + " cannot be used: " + root(unusable), unusable);
+                    "schema registry " + this.url + ": " + access + " cannot be used: " + root(unusable), unusable);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.messaging.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdfast.encoding.RegisteredSchemas;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -69,7 +70,7 @@ final class RegistryLogin {
         Map<String, String> headers = Map.of(
                 "Authorization", basic(required("bearer.auth.client.id") + ":" + required("bearer.auth.client.secret")),
                 "Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json");
-        String issuer = required("bearer.auth.issuer.endpoint.url");
+        String issuer = RegisteredSchemas.withoutLogin(required("bearer.auth.issuer.endpoint.url"));
         try {
             JsonNode answer = http.ask("POST", URI.create(issuer), headers, "grant_type=client_credentials" + scope);
             return RegistryHttp.field(answer, "access_token").asText();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * A schema registry that can be read: the Confluent paths over the schemas of this build, so that a Kafka UI or a
  * foreign client can decode our topics without a registry of its own. The latest version of a subject is the one in force;
- * by its id every schema of this build is known. Answers depend on method, path and what is in force alone.
+ * by its id every schema of this build is known. Answers depend on the request and what is in force alone.
  */
 public final class RegistryView {
 
@@ -32,20 +32,27 @@ public final class RegistryView {
         this.ids = ids;
     }
 
+    /** Answers a request that has no body. */
+    public Answer answer(String method, String path) {
+        return answer(method, path, "");
+    }
+
     /**
      * Answers a request; never throws for what is asked.
      *
-     * @param method HTTP method; anything but GET and HEAD is answered with 405
+     * @param method HTTP method; anything but GET, HEAD and the POST that looks a schema up is answered with 405
      * @param path path of the URL, still encoded, with or without a query
      */
-    public Answer answer(String method, String path) {
-        if (!method.equals("GET") && !method.equals("HEAD")) {
-            return error(405, 405, READ_ONLY);
-        }
+    public Answer answer(String method, String path, String body) {
         List<String> parts = Stream.of(path.split("\\?", 2)[0].split("/"))
                 .filter(part -> !part.isEmpty())
                 .map(RegistryView::decoded)
                 .toList();
+        if (method.equals("POST") && parts.size() == 2 && parts.getFirst().equals("subjects")) {
+            return lookUp(parts.getLast(), body);
+        } else if (!method.equals("GET") && !method.equals("HEAD")) {
+            return error(405, 405, READ_ONLY);
+        }
         String first = parts.isEmpty() ? "" : parts.getFirst();
         return switch (first) {
             case "" -> ok(Map.of());
@@ -57,13 +64,29 @@ public final class RegistryView {
         };
     }
 
+    private Answer lookUp(String subject, String body) {
+        List<PublishedSchema> versions = ids.versions(subject);
+        if (versions.isEmpty()) {
+            return noSubject(subject);
+        }
+        return AskedSchema.in(body)
+                .map(asked -> asked.among(versions)
+                        .map(found -> ok(described(found)))
+                        .orElseGet(() -> error(404, 40403, "Schema not found.")))
+                .orElseGet(() -> error(422, 42201, "Invalid schema: send {\"schema\": TEXT} with an Avro schema, at most 1 MiB."));
+    }
+
+    private static Answer noSubject(String subject) {
+        return error(404, 40401, "Subject '" + subject + "' not found.");
+    }
+
     private Answer subjects(List<String> parts) {
         if (parts.isEmpty()) {
             return ok(catalogue.subjects());
         }
         List<PublishedSchema> versions = ids.versions(parts.getFirst());
         if (versions.isEmpty()) {
-            return error(404, 40401, "Subject '" + parts.getFirst() + "' not found.");
+            return noSubject(parts.getFirst());
         } else if (parts.size() < 2 || !parts.get(1).equals("versions") || parts.size() > 4) {
             return notFound();
         } else if (parts.size() == 2) {

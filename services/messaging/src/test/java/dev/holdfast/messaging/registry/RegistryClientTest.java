@@ -3,14 +3,19 @@ package dev.holdfast.messaging.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.RegisteredSchemas.RegisteredSchema;
 import dev.holdfast.schemas.PublishedSchema;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RegistryClientTest {
 
@@ -63,5 +68,24 @@ class RegistryClientTest {
 
     private static int schemas() {
         return CATALOGUE.subjects().stream().mapToInt(subject -> CATALOGUE.versions(subject).size()).sum();
+    }
+
+    @Test
+    void aPasswordInTheUrlLogsInAndIsNeitherStoredNorShown(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("registry.properties"), "basic.auth.credentials.source=URL");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        try (PlayedRegistry registry = PlayedRegistry.giving(nth -> 100 + nth);
+                PlayedRegistry refusing = PlayedRegistry.refusing(403)) {
+            RegisteredSchemas registered = new RegistryClient(withLogin(registry), RegistryAccess.read(file)).register(CATALOGUE, 1);
+
+            assertThat(registry.credentials()).isEqualTo("Basic bWU6c2VzYW1l");
+            assertThat(registered.registryUrl()).isEqualTo(registry.url().toString());
+            assertThatThrownBy(() -> new RegistryClient(withLogin(refusing), RegistryAccess.read(file)).register(CATALOGUE, 1))
+                    .hasMessageStartingWith("schema registry " + refusing.url() + ": cannot");
+        }
+    }
+
+    private static URI withLogin(PlayedRegistry registry) {
+        return URI.create(registry.url().toString().replace("://", "://me:sesame@"));
     }
 }

@@ -12,6 +12,7 @@ import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 import org.junit.jupiter.api.Test;
@@ -111,5 +112,34 @@ class RegistryViewTest {
         RegistryView given = new RegistryView(CATALOGUE, SchemaIds.given(CATALOGUE, registered));
         assertThat(given.answer("GET", "/schemas/ids/12")).isEqualTo(given.answer("GET", "/schemas/ids/" + BEATS.id()));
         assertThat(given.answer("GET", "/subjects/node.heartbeats-value/versions/latest").json()).contains("\"id\":12,");
+    }
+
+    @Test
+    void everyVersionIsLookedUpByItsSchema() {
+        for (String subject : CATALOGUE.subjects()) {
+            for (PublishedSchema each : CATALOGUE.versions(subject)) {
+                assertThat(view.answer("POST", "/subjects/" + subject + "?deleted=true", asking(each.schema().toString() + " ")))
+                        .isEqualTo(view.answer("GET", "/subjects/" + subject + "/versions/" + each.version()));
+            }
+        }
+    }
+
+    @Test
+    void aSchemaThatIsNotInForceIsNotFound() {
+        RegistryView old = new RegistryView(CATALOGUE, SchemaIds.given(CATALOGUE, RegisteredSchemas.ofFirstRelease(CATALOGUE)));
+        Answer answer = old.answer("POST", "/subjects/" + BEATS.subject(), asking(BEATS.schema().toString()));
+        assertThat(answer.status()).isEqualTo(404);
+        assertThat(answer.json()).contains("40403");
+        assertThat(old.answer("POST", "/subjects/no-such", asking("\"int\"")).json()).contains("40401");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{", "[]", "{\"schema\": 7}", "{\"schema\": \"{}\"}", "{\"schema\": \"\\\"Unknown\\\"\"}"})
+    void aLookUpWithoutASchemaIsRefused(String body) {
+        assertThat(view.answer("POST", "/subjects/" + BEATS.subject(), body).status()).isEqualTo(422);
+    }
+
+    private static String asking(String schema) {
+        return Json.of(Map.of("schema", schema));
     }
 }
