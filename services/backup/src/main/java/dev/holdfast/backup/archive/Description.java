@@ -12,6 +12,7 @@ import dev.holdfast.recovery.spec.GuestSpecReading;
 import dev.holdfast.replication.volume.ManifestFile.Counts;
 import dev.holdfast.replication.volume.ReadableSnapshot.Layout;
 import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.replication.volume.ThinFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -29,6 +30,7 @@ import java.util.regex.Pattern;
  * @param command the guest's command, which stays readable even if a new guest may not have it
  * @param folder the name below {@code /volume} that holds the files or the parts
  * @param counts the stored ones are those below {@code /volume}; devices are in none of them
+ * @param thin plain files that are fetched without their holes; they are in the counts with their whole length
  */
 record Description(
         String yaml,
@@ -41,7 +43,8 @@ record Description(
         Layout layout,
         String folder,
         Counts counts,
-        List<Device> devices) {
+        List<Device> devices,
+        List<ThinFile> thin) {
 
     static final String FILE = "holdfast.json";
     static final String VOLUME = "volume";
@@ -77,10 +80,15 @@ record Description(
 
     /** Parts are deleted as they are used, so they count once. */
     long room() {
-        return counts.storedBytes()
+        return bytesBesideThinFiles()
+                + thin.stream().mapToLong(ThinFile::data).sum()
                 + devices.stream().mapToLong(Device::data).sum()
                 + (counts.names() + (layout == Layout.PARTS ? counts.storedFiles() : 0)) * ROOM_PER_NAME
                 + SPARE_ROOM;
+    }
+
+    long bytesBesideThinFiles() {
+        return counts.storedBytes() - thin.stream().mapToLong(ThinFile::bytes).sum();
     }
 
     /** Where the files or the parts are in the snapshot. */
@@ -121,6 +129,13 @@ record Description(
                     .put("bytes", device.bytes())
                     .put("data", device.data());
         }
+        ArrayNode thinFiles = json.putArray("thin");
+        for (ThinFile file : thin) {
+            ObjectNode one = thinFiles.addObject().put("path", file.path());
+            one.put("bytes", file.bytes()).put("data", file.data()).put("mode", file.mode());
+            one.put("user", file.user()).put("group", file.group()).put("mtime", file.mtime());
+            file.extended().forEach(one.putObject("extended")::put);
+        }
         command.forEach(json.putArray("command")::add);
         return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json.put("spec", yaml));
     }
@@ -138,10 +153,6 @@ record Description(
         }
         List<String> command = new ArrayList<>();
         json.path("command").forEach(word -> command.add(word.asText()));
-        Map<String, String> addresses = new TreeMap<>();
-        json.path("nodeAddresses")
-                .properties()
-                .forEach(each -> addresses.put(each.getKey(), each.getValue().asText()));
         List<Device> devices = new ArrayList<>();
         for (JsonNode each : json.path("devices")) {
             devices.add(new Device(
@@ -159,16 +170,43 @@ record Description(
                     command,
                     json.path("cluster").textValue(),
                     json.path("clusterId").textValue(),
-                    addresses,
+                    texts(json.path("nodeAddresses")),
                     json.path("node").textValue(),
                     Instant.parse(json.path("dataAt").asText()),
                     Layout.valueOf(json.path("layout").asText().toUpperCase(Locale.ROOT)),
                     text(json, "folder", NAME),
                     counts,
-                    devices);
+                    devices,
+                    thin(json));
         } catch (DateTimeParseException | IllegalArgumentException wrong) {
             throw new SnapshotDamaged(FILE + " has no valid 'dataAt' or 'layout'");
         }
+    }
+
+    private static List<ThinFile> thin(JsonNode json) throws SnapshotDamaged {
+        List<ThinFile> thin = new ArrayList<>();
+        for (JsonNode each : json.path("thin")) {
+            if (!ThinFile.isPath(each.path("path").asText())) {
+                throw new SnapshotDamaged(FILE + " has no valid 'path'");
+            }
+            thin.add(new ThinFile(
+                    each.path("path").asText(),
+                    number(each, "bytes"),
+                    number(each, "data"),
+                    (int) number(each, "mode"),
+                    each.path("user").asInt(),
+                    each.path("group").asInt(),
+                    each.path("mtime").asLong(),
+                    texts(each.path("extended"))));
+        }
+        return thin;
+    }
+
+    private static Map<String, String> texts(JsonNode object) {
+        Map<String, String> texts = new TreeMap<>();
+        object.properties()
+                .forEach(each -> texts.put(each.getKey(), each.getValue().asText()));
+        return texts;
     }
 
     static boolean isName(String text) {

@@ -67,9 +67,9 @@ final class Making {
         if (!Description.isName(name)) {
             throw new IOException("the name of the folder " + folder + " may have only letters, digits and . _ + -");
         }
-        Counts counts = parts
-                ? ManifestFile.open(folder.resolve(Description.MANIFEST)).counts()
-                : FileCount.of(source, progress);
+        FileCount plain = parts ? null : FileCount.of(source, progress);
+        Counts counts =
+                parts ? ManifestFile.open(folder.resolve(Description.MANIFEST)).counts() : plain.counts();
         source.requireIntact();
         Description description = new Description(
                 GuestSpecText.yaml(job.spec()),
@@ -82,7 +82,8 @@ final class Making {
                 source.layout(),
                 name,
                 counts,
-                devices());
+                devices(),
+                parts ? List.of() : plain.thin());
         try {
             long own = prepare(stage, parts ? folder : folder.getParent(), description);
             Summary summary = store(stage, description, parent);

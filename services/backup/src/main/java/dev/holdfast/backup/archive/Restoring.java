@@ -10,6 +10,7 @@ import dev.holdfast.replication.volume.ManifestFile.Counts;
 import dev.holdfast.replication.volume.ReadableSnapshot.Layout;
 import dev.holdfast.replication.volume.RestoredFolder;
 import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.replication.volume.ThinFile;
 import dev.holdfast.replication.volume.Unpacking;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -18,6 +19,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -40,12 +42,7 @@ final class Restoring {
         try (RestoredFolder restored = RestoredFolder.begin(folder)) {
             requireRoom(folder, description.room());
             Counts counts = description.counts();
-            repository.restore(
-                    id,
-                    restored.scratch(),
-                    List.of("--include", "/" + Description.VOLUME),
-                    counts.storedBytes(),
-                    progress);
+            repository.restore(id, restored.scratch(), selection(), description.bytesBesideThinFiles(), progress);
             for (Device device : description.devices()) {
                 try (FileChannel image = create(folder.resolve(device.file()))) {
                     SparseOutput.fetch(
@@ -54,6 +51,9 @@ final class Restoring {
             }
             Path volume = restored.scratch().resolve(Description.VOLUME);
             Path data = volume.resolve(description.folder());
+            for (ThinFile file : description.thin()) {
+                file.place(fetch(file, restored.scratch().resolve("thin")), data);
+            }
             if (description.layout() == Layout.FILES) {
                 restored.adopt(
                         data, counts.files(), counts.bytes(), done -> progress.at("checking", done, counts.bytes()));
@@ -62,6 +62,26 @@ final class Restoring {
                         .all(manifest(volume), restored);
             }
         }
+    }
+
+    /**
+     * restic 0.14 writes holes as zeros. Later ones have {@code --sparse}, but fill each chunk from its first byte of data on, so the
+     * room would not be known. restic takes either files to include or files to exclude.
+     */
+    private List<String> selection() {
+        if (description.thin().isEmpty()) {
+            return List.of("--include", "/" + Description.VOLUME);
+        }
+        List<String> flags = new ArrayList<>(List.of("--exclude=/*", "--exclude=!/" + Description.VOLUME));
+        description.thin().forEach(file -> flags.add("--exclude=" + new VolumePath(file.path()).pattern(description.root())));
+        return flags;
+    }
+
+    private Path fetch(ThinFile file, Path to) throws IOException, BackupException, InterruptedException {
+        try (FileChannel image = create(to)) {
+            SparseOutput.fetch(repository, id, description.root() + "/" + file.path(), file.bytes(), image, progress);
+        }
+        return to;
     }
 
     private ManifestFile manifest(Path volume) throws IOException {

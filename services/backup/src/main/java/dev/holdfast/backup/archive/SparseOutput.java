@@ -4,6 +4,7 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.restic.Repository;
 import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.replication.volume.ThinFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -15,7 +16,7 @@ import java.util.Arrays;
 /** Writes one file of a snapshot into an empty file, and leaves a hole for each block of zeros. */
 final class SparseOutput extends OutputStream {
 
-    static final int BLOCK = 64 * 1024;
+    static final int BLOCK = ThinFile.BLOCK;
     private static final byte[] ZEROS = new byte[BLOCK];
 
     private final FileChannel file;

@@ -36,7 +36,8 @@ class DescriptionTest {
                 Layout.FILES,
                 "files",
                 new Counts(3, 2, bytes, 2, bytes),
-                List.of(new Description.Device("disk.zvol", "0123abcd", 9, 4)));
+                List.of(new Description.Device("disk.zvol", "0123abcd", 9, 4)),
+                List.of());
     }
 
     private static Description decode(String text) throws Exception {
@@ -87,5 +88,14 @@ class DescriptionTest {
         assertThatThrownBy(survey::requireSafe)
                 .isInstanceOf(SnapshotDamaged.class)
                 .hasMessageContaining("/volume/a");
+    }
+
+    @Test
+    void aThinFileLiesInsideTheVolume() throws Exception {
+        String whole = new String(description(7).encode(), StandardCharsets.UTF_8);
+        for (String path : List.of("../x", "a/../../x", "/etc/x", "")) {
+            String thin = "\"thin\" : [{\"path\": \"" + path + "\", \"bytes\": 7, \"data\": 0, \"mode\": 0}]";
+            assertThatThrownBy(() -> decode(whole.replace("\"thin\" : [ ]", thin))).hasMessageContaining("no valid 'path'");
+        }
     }
 }

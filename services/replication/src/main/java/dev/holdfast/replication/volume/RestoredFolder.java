@@ -142,7 +142,7 @@ public final class RestoredFolder implements AutoCloseable {
         }
     }
 
-    private static Attributes attributes(FileCalls calls, String name) throws IOException {
+    static Attributes attributes(FileCalls calls, String name) throws IOException {
         FileCalls.Status status = calls.status(FileCalls.ABSOLUTE, name);
         Map<String, String> extended = new TreeMap<>();
         for (String attribute : calls.attributes(name, false)) {
