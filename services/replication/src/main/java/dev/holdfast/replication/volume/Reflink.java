@@ -9,6 +9,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * Clones a file without copying it (ioctl FICLONE), where the file system can (XFS, btrfs): then the pause is as long
@@ -34,8 +35,27 @@ final class Reflink {
 
     private Reflink() {}
 
-    /** Tries it with two small files in the directory. */
+    /** Whether files in the directory are cloned at once. */
     static boolean isSupported(Path directory) throws IOException {
+        return isQuickOn(typeOf(directory)) && succeedsIn(directory);
+    }
+
+    /** OpenZFS clones too, but since 2.3.4 a file that was just written waits for the pool's next transaction group. */
+    static boolean isQuickOn(String fileSystem) {
+        return Set.of("xfs", "btrfs").contains(fileSystem);
+    }
+
+    /** Empty if its mount is not listed, as in a chroot. */
+    private static String typeOf(Path directory) {
+        try {
+            return Files.getFileStore(directory).type();
+        } catch (IOException unlisted) {
+            return "";
+        }
+    }
+
+    /** Tries it with two small files: XFS may have been made without reflinks. */
+    private static boolean succeedsIn(Path directory) throws IOException {
         Path from = Files.createTempFile(directory, "reflink", ".from");
         Path to = directory.resolve(from.getFileName() + ".to");
         try {
