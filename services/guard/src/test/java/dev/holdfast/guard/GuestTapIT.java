@@ -77,9 +77,9 @@ class GuestTapIT {
 
     /** Whoever speaks with the node through the bridge would lose it until ARP finds it again. */
     @Test
-    void theBridgeKeepsItsHardwareAddress() throws Exception {
+    void theBridgeKeepsItsHardwareAddressAndItsMtu() throws Exception {
         String address = "f2:00:00:00:00:01";
-        networks.run("one", "ip", "link", "add", "card", "address", address, "type", "veth", "peer", "name", "far");
+        networks.run("one", "ip", "link", "add", "card", "address", address, "mtu", "9000", "type", "veth", "peer", "name", "far");
         networks.run("one", "ip", "link", "set", "card", "master", BRIDGE, "up");
 
         machine.startGuard();
@@ -88,7 +88,8 @@ class GuestTapIT {
         assertThat(machine.connect().start(order(machine.awaitArmed(), BRIDGE)).isGiven()).isTrue();
 
         assertThat(onBridge()).contains(tap(BRIDGE).name());
-        assertThat(networks.run("one", "ip", "-o", "link", "show", BRIDGE)).contains(address);
+        assertThat(networks.run("one", "ip", "-o", "link", "show", BRIDGE)).contains(address, "mtu 9000");
+        assertThat(networks.run("one", "ip", "-o", "link", "show", tap(BRIDGE).name())).contains("mtu 9000");
     }
 
     /**

@@ -17,6 +17,8 @@ public final class BridgedTaps {
 
     private static final int HARDWARE = 1;
     private static final int MASTER = 10;
+    /** Of a tap: 65535 less the Ethernet header. */
+    private static final int LARGEST_MTU = 65_521;
     /** First byte of a hardware address: a bridge takes the lowest one on it for its own, and must keep that of its card. */
     private static final byte HIGHEST = (byte) 0xfe;
     private static final int FLAG_UP = 0x1;
@@ -40,12 +42,15 @@ public final class BridgedTaps {
         }
         try {
             Link made = Interfaces.link(tap.name()).orElseThrow(() -> new IOException(tap.name() + " has gone"));
-            byte[] master = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder()).putInt(bridge.index()).array();
+            // Before it joins: a bridge follows its smallest port, unless its own MTU was set by hand.
+            Interfaces.ask(new RouteMessage(
+                    RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, 0),
+                    Map.of(Interfaces.LINK_MTU, bytes(Math.min(bridge.mtu(), LARGEST_MTU)))));
             byte[] hardware = made.hardware().clone();
             hardware[0] = HIGHEST;
             Interfaces.ask(new RouteMessage(
                     RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, FLAG_UP),
-                    Map.of(HARDWARE, hardware, MASTER, master)));
+                    Map.of(HARDWARE, hardware, MASTER, bytes(bridge.index()))));
         } catch (IOException cannot) {
             remove(tap.name());
             throw new IOException("bridge: " + tap.bridge() + " does not accept a new interface: " + cannot.getMessage(), cannot);
@@ -74,6 +79,10 @@ public final class BridgedTaps {
                 .map(line -> line.split(":")[0].strip())
                 .filter(name -> name.startsWith(prefix))
                 .toList();
+    }
+
+    private static byte[] bytes(int number) {
+        return ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder()).putInt(number).array();
     }
 
     /** struct ifinfomsg. */

@@ -26,6 +26,7 @@ public final class Interfaces {
 
     private static final int LINK_ADDRESS = 1;
     private static final int LINK_NAME = 3;
+    static final int LINK_MTU = 4;
     private static final int ETHERNET = 1;
     private static final int FLAG_UP = 0x1;
     private static final int FLAG_NO_ARP = 0x80;
@@ -197,7 +198,8 @@ public final class Interfaces {
                 body.getInt(4),
                 (flags & FLAG_UP) != 0,
                 body.getShort(2) == ETHERNET && (flags & FLAG_NO_ARP) == 0,
-                message.attributes().getOrDefault(LINK_ADDRESS, new byte[0]));
+                message.attributes().getOrDefault(LINK_ADDRESS, new byte[0]),
+                ByteBuffer.wrap(message.attributes().get(LINK_MTU)).order(ByteOrder.nativeOrder()).getInt());
     }
 
     private static Optional<Entry> find(GuestAddress address, Link link) throws KernelSocket.Refused {

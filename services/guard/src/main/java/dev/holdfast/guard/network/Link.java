@@ -9,8 +9,9 @@ import java.util.HexFormat;
  * @param up whether it is switched on
  * @param ethernet whether machines on it find each other by ARP
  * @param hardware its hardware address; empty if it has none
+ * @param mtu its largest packet, in bytes
  */
-record Link(int index, boolean up, boolean ethernet, byte[] hardware) {
+record Link(int index, boolean up, boolean ethernet, byte[] hardware, int mtu) {
 
     @Override
     public String toString() {

@@ -25,8 +25,13 @@ import java.util.TreeMap;
  * @param machine what it is
  * @param here    what this node gives it
  * @param missingDiscs files of the discs that this node cannot read: their drives stay empty
+ * @param mtus    of its bridges on this node, by their names
  */
-record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs) {
+record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs, Map<String, Integer> mtus) {
+
+    QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs) {
+        this(guest, machine, here, missingDiscs, BridgeMtus.of(machine));
+    }
 
     QemuCommand(String guest, MachineSpec machine, Here here) {
         this(guest, machine, here, Set.of());
@@ -101,7 +106,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         Here anywhere = new Here(
                 Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
                 here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
-        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs).alike()));
+        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus).alike()));
     }
 
     private boolean isEmulated() {
@@ -153,7 +158,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
                     ? "user,id=net%d,%s".formatted(i, forwarded(card))
                     : "tap,id=net%d,ifname=%s,script=no,downscript=no".formatted(i, here.taps().get(i))));
             String model = switch (card.model()) {
-                case VIRTIO -> "virtio-net-pci";
+                case VIRTIO -> "virtio-net-pci" + hostMtu(card);
                 case E1000E -> "e1000e";
                 case E1000 -> "e1000";
             };
@@ -161,6 +166,12 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
             all.addAll(List.of("-device", "%s,netdev=net%d,mac=%s,addr=0x%x,romfile="
                     .formatted(model, i, card.mac() == null ? mac(guest, i) : card.mac(), FIRST_CARD_SLOT + i)));
         }
+    }
+
+    /** Nothing for the usual one, so that such a machine's memory moves to and from older releases. */
+    private String hostMtu(MachineNetwork card) {
+        int mtu = card.bridge() == null ? BridgeMtus.USUAL : mtus.get(card.bridge());
+        return mtu == BridgeMtus.USUAL ? "" : ",host_mtu=" + mtu;
     }
 
     /** Restricted: the machine would otherwise reach what listens on the node's loopback, its broker among it. */

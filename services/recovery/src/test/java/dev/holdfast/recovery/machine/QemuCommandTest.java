@@ -15,6 +15,7 @@ import dev.holdfast.guard.qemu.MachineSockets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class QemuCommandTest {
@@ -68,9 +69,23 @@ class QemuCommandTest {
                 .allMatch(mac -> mac.matches("52:54:00(:[0-9a-f]{2}){3}"));
     }
 
+    @Test
+    void aVirtioCardIsToldTheMtuOfItsBridgeAndIsAnotherCardThen() {
+        MachineSpec spec = new MachineSpec(4L << 30, 2, "Westmere", "pc-q35-7.2", Firmware.BIOS, List.of(SYSTEM),
+                List.of(new MachineNetwork("br0", Map.of(), null, Model.VIRTIO)), true, HardwareClock.UTC, Accelerator.KVM);
+
+        assertThat(command(spec, "/srv/shop", null, 9000).arguments())
+                .anyMatch(argument -> argument.startsWith("virtio-net-pci,host_mtu=9000,netdev=net0,"));
+        assertThat(command(spec, "/srv/shop", null, 9000).likeness()).isNotEqualTo(command(spec, "/srv/shop", null, 1500).likeness());
+    }
+
     private static List<String> command(MachineSpec spec, String volume, UefiFiles firmware) {
+        return command(spec, volume, firmware, 1500).arguments();
+    }
+
+    private static QemuCommand command(MachineSpec spec, String volume, UefiFiles firmware, int mtu) {
         return new QemuCommand("shop", spec, new QemuCommand.Here(
                 Path.of("/usr/bin/qemu-system-x86_64"), "pc-q35-7.2", Path.of(volume), "10.0.0.7",
-                new MachineSockets(Path.of("/run/vm")), firmware, Map.of(0, "tap0"))).arguments();
+                new MachineSockets(Path.of("/run/vm")), firmware, Map.of(0, "tap0")), Set.of(), Map.of("br0", mtu));
     }
 }
