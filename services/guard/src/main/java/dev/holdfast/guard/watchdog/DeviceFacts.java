@@ -18,6 +18,9 @@ public final class DeviceFacts {
 
     private static final Path FIRST = Path.of("/dev/watchdog0");
 
+    /** This driver stands outside the watchdog class, so nothing tells whether its timer runs or can be stopped. */
+    private static final String IPMI = "sys/module/ipmi_watchdog";
+
     private final Path device;
     private final Path root;
 
@@ -49,6 +52,11 @@ public final class DeviceFacts {
     }
 
     void requireStoppable() throws IOException {
+        if (Files.exists(root.resolve(IPMI)) && (device.equals(LEGACY) || !Files.exists(file()))) {
+            throw new IOException(device + (device.equals(LEGACY) ? " may be the BMC's watchdog" : " does not exist")
+                    + ". The driver ipmi_watchdog cannot be used: it makes no device with a number. Unload it, load the driver of"
+                    + " the board's watchdog, such as iTCO_wdt, sp5100_tco or wdat_wdt, and name a device of /sys/class/watchdog");
+        }
         if (device.equals(LEGACY)) {
             throw new IOException(
                     device + " does not say which device it is. Name one with its number, such as " + FIRST);

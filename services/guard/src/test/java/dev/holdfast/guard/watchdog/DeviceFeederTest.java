@@ -52,6 +52,22 @@ class DeviceFeederTest {
     }
 
     @Test
+    void theWatchdogOfABmcIsRefusedByTheNameOfItsDriver() throws IOException {
+        Files.delete(root.resolve("dev/watchdog0"));
+        write("dev/watchdog", "");
+        write("sys/module/ipmi_watchdog/refcnt", "0");
+
+        for (String device : List.of("/dev/watchdog", "/dev/watchdog0")) {
+            assertThatIOException()
+                    .isThrownBy(new DeviceFacts(Path.of(device), root)::requireUsable)
+                    .withMessageContaining("ipmi_watchdog cannot be used")
+                    .withMessageNotContaining("such as /dev/watchdog0");
+        }
+        write("dev/watchdog0", "");
+        facts.requireUsable();
+    }
+
+    @Test
     void eachFeedRestartsTheTimerAndTheGuardKillsASecondBeforeTheReset() throws IOException {
         examine();
 
