@@ -8,42 +8,96 @@ import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.security.Attempt;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.encoding.RegisteredSchemas;
+import dev.holdfast.messaging.registry.RegistryAccess;
+import dev.holdfast.messaging.registry.RegistryClient;
+import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * What a released version stored opens whole. The folder was written by the release of commit 0de7403: a web server was
- * declared, its node lost power, the other nodes took over, and the cluster was stopped in order. PullThePlugIT goes on with
- * this cluster.
+ * What a released version stored opens whole. In each folder a web server was declared, its node lost power, the other nodes took
+ * over, and the cluster was stopped in order. PullThePlugIT goes on with that of the first release, commit 0de7403.
  */
 @Order(1)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StoredDataIT {
 
     private static final String GUEST = "files";
     private static final int PORT = 8080;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
+    /** StoredJournalTest says what else has happened in it. The files that name its alerts' receiver and its target are left out. */
     @Test
+    @Order(1)
+    void aClusterOfTheSecondReleaseHasItsDataAndReplaysBeforeAndAfterItsUpgrade() throws Exception {
+        Path folder = Files.createDirectories(Path.of("target", "e2e", "second-" + System.nanoTime()).toAbsolutePath());
+        unpack("bda7e458", folder);
+        try (TestCluster cluster = TestCluster.onData(folder.resolve("data"), GUEST)) {
+            cluster.keepFromOthers();
+            cluster.awaitAnswering();
+            GuestState files = cluster.guest().orElseThrow();
+            assertThat(Compose.answer(files.spec().address() + ":" + PORT, "/kept.txt")).isEqualTo("written by the second release\n");
+            assertThat(files.backups().recent()).isNotEmpty();
+            assertThat(cluster.state().orElseThrow().guests().get("crashes").phase()).isInstanceOf(GuestPhase.Errored.class);
+            cluster.proveSafety();
+
+            assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
+            cluster.await("the rules of this release apply", PATIENCE, () -> cluster.state().filter(Rules::areCurrent).isPresent());
+            cluster.proveSafety();
+            proveBuiltInRegistry(URI.create("http://" + cluster.httpOf("a")));
+        }
+    }
+
+    /** Here, since it costs no cluster. */
+    private static void proveBuiltInRegistry(URI node) throws IOException, InterruptedException {
+        SchemaCatalogue catalogue = SchemaCatalogue.load();
+        try (RegistryClient registry = new RegistryClient(node, RegistryAccess.OPEN);
+                HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(registry.lookUp(catalogue, 1).schemas()).isEqualTo(RegisteredSchemas.byContent(catalogue, 1).schemas());
+            for (String type : List.of("application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json", "application/json")) {
+                HttpResponse<String> answer = http.send(
+                        HttpRequest.newBuilder(node.resolve("/subjects")).header("Accept", type).build(), BodyHandlers.ofString());
+                assertThat(answer.headers().firstValue("Content-Type")).contains(type);
+                assertThat(answer.body()).startsWith("[\"");
+            }
+            HttpRequest empty = HttpRequest.newBuilder(node.resolve("/subjects/x/versions")).POST(BodyPublishers.noBody()).build();
+            assertThat(http.send(empty, BodyHandlers.ofString()).statusCode()).isEqualTo(405);
+        }
+    }
+
+    @Test
+    @Order(2)
     void aClusterOfTheFirstReleaseHasItsGuestItsPastAndItsCopies() throws Exception {
         Path folder = Files.createDirectories(Path.of("target", "e2e", "stored-" + System.nanoTime()).toAbsolutePath());
-        unpack(folder);
+        unpack("0de7403", folder);
         try (TestCluster cluster = TestCluster.onData(folder.resolve("data"), GUEST)) {
             GuestState stored = cluster.guest().orElseThrow();
             assertThat(stored.replicas()).as("copies of the first release").isNotEmpty();
@@ -71,7 +125,7 @@ class StoredDataIT {
     @Tag("bench")
     void itIsClosedWithItsDataAlthoughTheFirstTryEndsEarly() throws Exception {
         Path folder = Files.createDirectories(Path.of("target", "e2e", "closed-" + System.nanoTime()).toAbsolutePath());
-        unpack(folder);
+        unpack("0de7403", folder);
         try (TestCluster open = TestCluster.onData(folder.resolve("data"), GUEST)) {
             open.keepFromOthers();
             open.access().close();
@@ -106,8 +160,8 @@ class StoredDataIT {
     }
 
     /** What all nodes have alike, as most of the log, is there once, below "each". */
-    private static void unpack(Path folder) throws IOException {
-        try (InputStream stored = StoredDataIT.class.getResourceAsStream("/cluster-of-0de7403.zip");
+    private static void unpack(String release, Path folder) throws IOException {
+        try (InputStream stored = StoredDataIT.class.getResourceAsStream("/cluster-of-" + release + ".zip");
                 ZipInputStream zip = new ZipInputStream(stored)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 byte[] content = zip.readAllBytes();
