@@ -115,6 +115,8 @@ drill: switchover
 # Backups to another machine, each made by a node that does not run the guest. Left out, as here: none. See docs/backups.md.
 # backup:
 #   to: vault              # a target that 'holdfast backup target set' has installed on every node
-#   every: 24h             # after the last backup, by log time; 10s to 366d
+#   every: 24h             # after the last regular backup, by log time; 10s to 366d
+#   at: "02:30"            # a time of day; every must then be whole days, or divide a day
+#   zone: Europe/Berlin    # of that time; if left out, the zone of the machine that reads this file
 #   keep: {daily: 14d, weekly: 8w, monthly: 365d}   # how far back 'backup thin' keeps one of each day, week and month
 #   prove: 7d              # a test restore so often; none: never, and status says so

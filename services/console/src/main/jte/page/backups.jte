@@ -9,6 +9,9 @@
 <section id="backups" class="panel stack" aria-labelledby="backups-h">
   <h2 id="backups-h">Backups <span class="sub was">when last known</span></h2>
   <p class="backup" id="backup-summary">@template.page.backupLine(line = panel.line())</p>
+  @if(panel.next() != null)
+    <p class="note" id="backup-next">Next backup: ${panel.next()}</p>
+  @endif
   @if(!panel.activity().isEmpty())
     <p class="note" id="backup-activity">${panel.activity()}</p>
   @endif

@@ -13,8 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Which snapshots of one guest stay.
@@ -32,6 +34,9 @@ public final class ThinningRule {
 
     /** Periods expire only while backups are made: for so long after the newest one that is not recent. */
     private static final Duration AGEING = RECENT.multipliedBy(2);
+
+    /** Two backups a day are closer. */
+    private static final Duration APART = Duration.ofHours(13);
 
     private final Known known;
     private final Instant now;
@@ -82,11 +87,30 @@ public final class ThinningRule {
         keepOneOfEach(
                 TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), Fate.WEEKLY);
         keepOneOfEach(day -> day, known.keep().daily(), Fate.DAILY);
+        Set<String> alone = aloneInTheirNight();
+        backups.stream()
+                .filter(it -> alone.contains(it.id()) && hasNotFailed(it))
+                .filter(it -> it.at().isAfter(keepFrom.minus(known.keep().daily())))
+                .forEach(it -> keep(it, Fate.DAILY));
         backups.stream()
                 .filter(it -> known.requested().contains(it.id()))
                 .filter(it -> it.at().isAfter(keepFrom.minus(known.keep().daily())))
                 .forEach(it -> keep(it, Fate.REQUESTED));
         return fates;
+    }
+
+    /**
+     * Daylight saving or a wrong clock can shift the backups of two nights into one day of UTC. The log also knows the backups that
+     * were removed, so thinning makes no more of these.
+     */
+    private Set<String> aloneInTheirNight() {
+        return known.made().entrySet().stream()
+                .filter(each -> !known.requested().contains(each.getKey()))
+                .sorted(Map.Entry.comparingByValue())
+                .gather(Gatherers.windowSliding(2))
+                .filter(pair -> pair.getFirst().getValue().plus(APART).isBefore(pair.getLast().getValue()))
+                .map(pair -> pair.getLast().getKey())
+                .collect(Collectors.toSet());
     }
 
     /** A period counts as a whole until its end is that long ago, so that its choice does not change while it expires. */

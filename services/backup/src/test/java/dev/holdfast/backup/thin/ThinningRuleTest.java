@@ -184,6 +184,22 @@ class ThinningRuleTest {
     }
 
     @Test
+    void aNightlyBackupThatIsShiftedIntoTheDayBeforeStays() {
+        List<String> nights = List.of(
+                add("2025-12-26T00:30:00Z", NOT_PROVEN),
+                add("2025-12-27T00:30:00Z", NOT_PROVEN),
+                add("2025-12-27T23:30:00Z", PROVEN),
+                add("2025-12-29T02:30:00Z", NOT_PROVEN),
+                add("2025-12-29T19:30:00Z", NOT_PROVEN),
+                add("2025-12-31T02:30:00Z", NOT_PROVEN));
+        add("2025-12-26T06:30:00Z", NOT_PROVEN);
+        requested.add(add("2025-12-29T12:00:00Z", NOT_PROVEN));
+        arrivals.forEach(each -> made.put(each.id(), each.at()));
+
+        assertThat(kept(BackupKeep.DEFAULT, NOW)).containsAll(nights).doesNotContain("2025-12-26T06:30:00Z");
+    }
+
+    @Test
     void falseTimesOnTheLogPushOutNone() {
         year(Duration.ZERO, NOT_PROVEN);
         List<String> good = kept(BackupKeep.DEFAULT, NOW);

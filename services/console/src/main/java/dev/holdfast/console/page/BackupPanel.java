@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /**
  * The backups on the page of a guest. Its texts are masked.
  *
+ * @param next when the next backup is due; null if that is not known
  * @param activity what is under way or waits; empty for nothing
  * @param progress of what is under way; null if its size is not known
  * @param rows newest first
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  */
 public record BackupPanel(
         BackupLine line,
+        String next,
         String activity,
         BackupProgress progress,
         List<String> setbacks,
@@ -52,6 +54,7 @@ public record BackupPanel(
                 && backups.progress().total() > 0;
         return new BackupPanel(
                 BackupLine.of(guest, situation),
+                situation.isOld() ? null : guest.next(),
                 guest.activity().map(BackupPanel::capital).orElse(""),
                 isMeasured && !situation.isOld() ? backups.progress() : null,
                 guest.setbacks().stream().map(BackupPanel::capital).toList(),

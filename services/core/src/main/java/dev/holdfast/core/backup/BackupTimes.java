@@ -3,6 +3,7 @@ package dev.holdfast.core.backup;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +25,9 @@ import java.util.Map;
  * @param suspect id of the backup that was the newest when a proof failed; null if none has failed since one passed
  * @param request what the open request waits for; null for none
  * @param restUntil until when nothing is ordered after an internal error; null for none
+ * @param regular when the newest backup that was due was ordered, if a person has asked for one since; null if {@code made} says it
+ * @param told the last time for a backup that has come, by a node's calendar; null until one has told it
+ * @param dueSince when that was told, while no backup was made for it; null otherwise
  */
 public record BackupTimes(
         Duration since,
@@ -40,7 +44,10 @@ public record BackupTimes(
         List<String> bad,
         String suspect,
         BackupWait request,
-        Duration restUntil) {
+        Duration restUntil,
+        Duration regular,
+        Instant told,
+        Duration dueSince) {
 
     public BackupTimes {
         replicas = Sorted.map(replicas);
@@ -50,7 +57,13 @@ public record BackupTimes(
     /** Of a guest whose backups to a target begin now. */
     public static BackupTimes beginning(Duration now) {
         return new BackupTimes(
-                now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null);
+                now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null, null,
+                null, null);
+    }
+
+    /** From when the interval to the next backup counts; null before the first. */
+    public Duration lastRegular() {
+        return regular == null ? made : regular;
     }
 
     /** Whether no backup was made for twice the interval. */

@@ -171,8 +171,17 @@ final class BackupOrders {
             withdraw(guest(), reason);
         }
         BackupNodes.servedBy(turn.state(), chosen.get()).ifPresent(other -> withdraw(other, reason));
+        if (kind == BackupOrder.Kind.MAKE && Rules.areCurrent(turn.state())) {
+            keepRhythm();
+        }
         turn.decide(Rule.BACKUP, kind == BackupOrder.Kind.MAKE ? make(chosen.get()) : prove(chosen.get()));
         return null;
+    }
+
+    /** A backup before its time does not move the next one. */
+    private void keepRhythm() {
+        Duration regular = schedule().isItsTime() ? null : schedule().times().lastRegular();
+        turn.observe(state -> BackupObservation.countsFrom(state, name, regular));
     }
 
     private BackupNodes nodesFor(BackupOrder.Kind kind) {

@@ -26,8 +26,24 @@ final class BackupReports {
 
     private BackupReports() {}
 
-    /** Only the answer to the open order counts, from the incarnation that was asked. */
     static void take(Turn turn, GuestState guest, BackupReport report) {
+        if (report instanceof BackupReport.BackupTimeReached reached) {
+            note(turn, guest, reached);
+        } else {
+            answer(turn, guest, report);
+        }
+    }
+
+    private static void note(Turn turn, GuestState guest, BackupReport.BackupTimeReached reached) {
+        if (guest.spec().backup().at() != null
+                && turn.state().node(reached.node()).isActing(reached.incarnation())
+                && !reached.time().equals(guest.backups().times().told())) {
+            turn.decide(Rule.BACKUP, new BackupEvent.BackupTimeNoted(guest.name(), reached.time()));
+        }
+    }
+
+    /** Only the answer to the open order counts, from the incarnation that was asked. */
+    private static void answer(Turn turn, GuestState guest, BackupReport report) {
         BackupOrder order = guest.backups().order();
         boolean isAsked = order != null
                 && order.number() == report.order()
@@ -39,7 +55,6 @@ final class BackupReports {
         String name = guest.name();
         boolean makes = order.kind() == BackupOrder.Kind.MAKE;
         switch (report) {
-            case BackupReport.BackupTimeReached _ -> {}
             case BackupReport.BackupUnderWay underWay ->
                 turn.observe(state -> BackupObservation.underWay(state, name, bounded(underWay.progress())));
             case BackupReport.BackupMade made when makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, made));

@@ -12,6 +12,9 @@ import java.time.Duration;
 record BackupSchedule(BackupPolicy policy, Backups backups, Duration now) {
 
     private static final Duration THOROUGH_EVERY = Duration.ofDays(7);
+    /** More than the hour by which daylight saving makes a day longer. */
+    private static final Duration LONGEST_PATIENCE = Duration.ofHours(2);
+
     private static final int OLDER_EVERY = 3;
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
@@ -28,7 +31,17 @@ record BackupSchedule(BackupPolicy policy, Backups backups, Duration now) {
     /** One that failed is tried until it is made, also if a person asked for it. */
     boolean isBackupDue() {
         BackupRetry retry = times().makeRetry();
-        return retry == null ? isOver(policy.every(), times().made()) : mayRetry(retry, LONGEST_BACKUP_RETRY);
+        return retry == null ? isItsTime() : mayRetry(retry, LONGEST_BACKUP_RETRY);
+    }
+
+    /** If no node tells the time of day, or its clock stands or goes back, log time takes over. */
+    boolean isItsTime() {
+        if (policy.at() == null) {
+            return isOver(policy.every(), times().lastRegular());
+        }
+        Duration half = policy.every().dividedBy(2);
+        Duration patience = half.compareTo(LONGEST_PATIENCE) < 0 ? half : LONGEST_PATIENCE;
+        return times().dueSince() != null || isOver(policy.every().plus(patience), times().lastRegular());
     }
 
     /** Half way from due to late. */

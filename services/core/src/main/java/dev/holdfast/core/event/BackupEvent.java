@@ -109,11 +109,11 @@ public sealed interface BackupEvent extends GuestEvent {
         }
     }
 
-    /** The time of day of the guest's backup has come. */
+    /** The last time for the guest's backup that has come. One is due if it is later than the time noted before. */
     record BackupTimeNoted(String guest, Instant time) implements BackupEvent {
         @Override
         public String summary() {
-            return "the backup of " + guest + " is due since " + time;
+            return "the last time for a backup of " + guest + " was " + time;
         }
     }
 }

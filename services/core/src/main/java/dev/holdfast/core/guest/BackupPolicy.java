@@ -1,6 +1,8 @@
 package dev.holdfast.core.guest;
 
 import java.time.Duration;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Where and how often a guest is backed up.
@@ -10,13 +12,15 @@ import java.time.Duration;
  * @param keep what thinning at the target keeps
  * @param prove log time from one test restore to the next, 10 s to 366 days; {@code null} means never
  * @param at time of day of a backup, as 02:30; {@code null} means any time
- * @param zone time zone of that time
+ * @param zone time zone of that time; {@code null} means UTC. Only its form is checked here: which zones exist differs between JVMs
  */
 public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove, String at, String zone) {
 
     public static final Duration DEFAULT_EVERY = Duration.ofHours(24);
     public static final Duration DEFAULT_PROVE = Duration.ofDays(7);
 
+    private static final Pattern TIME_OF_DAY = Pattern.compile("([01]\\d|2[0-3]):[0-5]\\d");
+    private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9/_:+-]{1,64}");
     private static final Duration SHORTEST = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofDays(366);
 
@@ -28,7 +32,29 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
         if (prove != null) {
             checks.between("prove", prove, SHORTEST, LONGEST);
         }
+        if (at != null) {
+            checks.that(TIME_OF_DAY.matcher(at).matches(), "at", at, "must be a time of day in quotes, \"00:00\" to \"23:59\"");
+            checks.that(
+                    every == null || fitsDays(every),
+                    "every",
+                    every == null ? null : DurationText.of(every),
+                    "must be whole days beside 'at', or whole minutes that divide a day, for example 7d or 6h");
+        }
+        if (zone != null) {
+            checks.that(ZONE.matcher(zone).matches(), "zone", zone, "must be a time zone, for example Europe/Berlin or UTC");
+        }
         checks.refuseIfAny();
+    }
+
+    private static boolean fitsDays(Duration every) {
+        long minutes = every.toMinutes();
+        long day = Duration.ofDays(1).toMinutes();
+        return minutes > 0 && every.equals(Duration.ofMinutes(minutes)) && (minutes % day == 0 || day % minutes == 0);
+    }
+
+    /** Whether both have their backups at the same moments. */
+    public boolean hasTimesOf(BackupPolicy other) {
+        return every.equals(other.every) && Objects.equals(at, other.at) && Objects.equals(zone, other.zone);
     }
 
     /** One without a time of day. */

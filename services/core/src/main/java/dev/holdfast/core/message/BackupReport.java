@@ -74,7 +74,7 @@ public sealed interface BackupReport extends Message {
 
         @Override
         public String summary() {
-            return node + " says that the backup of " + guest + " is due since " + time;
+            return node + " says that the last time for a backup of " + guest + " was " + time;
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.guest.BackupPolicy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** One event applied to a guest's backups. A guest has them exactly while its specification says {@code backup:}. */
@@ -30,6 +31,10 @@ final class BackupFold {
                 ? known
                 : BackupsEdit.changed(known, now, edit -> {
                     edit.waiting = null;
+                    if (!next.hasTimesOf(before)) {
+                        edit.told = null;
+                        edit.dueSince = next.at() == null ? null : edit.dueSince;
+                    }
                     edit.late &= known.times() != null && known.times().isLate(next, now);
                     if (next.prove() == null || !next.prove().equals(before.prove())) {
                         edit.unprovenSince = null;
@@ -61,7 +66,7 @@ final class BackupFold {
                 ended(edit, null, now);
             }
             case BackupEvent.BackupWaiting e -> edit.waiting = e.reason();
-            case BackupEvent.BackupTimeNoted _ -> {}
+            case BackupEvent.BackupTimeNoted e -> told(edit, e.time(), now);
             case BackupEvent.BackupLate _ -> edit.late = true;
             case BackupEvent.BackupFiled e -> {
                 made(edit, e);
@@ -86,6 +91,14 @@ final class BackupFold {
                 edit.restUntil = now.plus(REST);
             }
         }
+    }
+
+    /** The first time lay before the policy. An earlier one is taken too: a clock that was ahead must not hold up the next ones. */
+    private static void told(BackupsEdit edit, Instant time, Duration now) {
+        if (edit.told != null && time.isAfter(edit.told)) {
+            edit.dueSince = now;
+        }
+        edit.told = time;
     }
 
     private static void ordered(BackupsEdit edit, BackupOrder order, Duration now) {
@@ -132,6 +145,9 @@ final class BackupFold {
             edit.bad.remove(edit.recent.removeFirst().id());
         }
         edit.made = edit.ordered;
+        if (edit.dueSince != null && edit.dueSince.compareTo(edit.ordered) <= 0) {
+            edit.dueSince = null;
+        }
         if (edit.order != null && edit.order.thorough()) {
             edit.thorough = edit.ordered;
         }

@@ -34,6 +34,11 @@ public final class BackupObservation {
         return changed(state, guest, edit -> edit.awaited = new BackupWait(edit.awaited.since(), asked, needs));
     }
 
+    /** @param regular from when the interval counts although the backup that is ordered now is made; null for from this one */
+    public static ClusterState countsFrom(ClusterState state, String guest, Duration regular) {
+        return changed(state, guest, edit -> edit.regular = regular);
+    }
+
     /** A proof is due from now on. */
     public static ClusterState proofDue(ClusterState state, String guest) {
         return changed(state, guest, edit -> edit.unprovenSince = state.clock().now());

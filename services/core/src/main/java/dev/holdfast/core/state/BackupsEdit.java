@@ -12,6 +12,7 @@ import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ final class BackupsEdit {
     String suspect;
     BackupWait awaited;
     Duration restUntil;
+    Duration regular;
+    Instant told;
+    Duration dueSince;
 
     private BackupsEdit(Backups from, BackupTimes times) {
         order = from.order();
@@ -72,6 +76,9 @@ final class BackupsEdit {
         suspect = times.suspect();
         awaited = times.request();
         restUntil = times.restUntil();
+        regular = times.regular();
+        told = times.told();
+        dueSince = times.dueSince();
     }
 
     /** Null for null. */
@@ -100,7 +107,10 @@ final class BackupsEdit {
                 bad,
                 suspect,
                 awaited,
-                restUntil);
+                restUntil,
+                regular,
+                told,
+                dueSince);
         return new Backups(order, progress, request, waiting, late, recent, failure, proven, unproven, target, times);
     }
 }

@@ -13,6 +13,7 @@ import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.replication.volume.VolumeDriver;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ public final class BackupOrders {
     private final String node;
     private final Supplier<Collection<GuestState>> guests;
     private final Work work;
+    private final TimeTeller teller;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("backup-orders").unstarted(this::run);
     /** By the order's number: the oldest begins first. */
@@ -58,10 +60,11 @@ public final class BackupOrders {
     private volatile Present present;
     private volatile boolean closed;
 
-    BackupOrders(String node, Supplier<Collection<GuestState>> guests, Work work) {
+    BackupOrders(String node, Supplier<Collection<GuestState>> guests, Work work, TimeTeller teller) {
         this.node = node;
         this.guests = guests;
         this.work = work;
+        this.teller = teller;
     }
 
     /**
@@ -87,7 +90,8 @@ public final class BackupOrders {
                 margins,
                 () -> agent.filter(Agent::isStopping).isPresent());
         Thread.ofPlatform().daemon().name("backup-sweep").start(work::sweep);
-        BackupOrders orders = new BackupOrders(config.node(), () -> log.guests().values(), work);
+        TimeTeller teller = new TimeTeller(config.node(), () -> log.nodes().values(), InstantSource.system());
+        BackupOrders orders = new BackupOrders(config.node(), () -> log.guests().values(), work, teller);
         orders.thread.start();
         return orders;
     }
@@ -133,6 +137,9 @@ public final class BackupOrders {
             }
             attempt.endIfHung(now);
             attempt.dueReport(now).ifPresent(report -> file(at, report));
+        }
+        if (at != null) {
+            teller.reports(guests.get(), at.incarnation(), now).forEach(report -> file(at, report));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -41,7 +42,8 @@ class BackupOrdersTest {
     private final Semaphore disk = new Semaphore(0);
     private List<GuestState> guests = List.of();
     private volatile boolean diskHangs;
-    private final BackupOrders orders = new BackupOrders("b", () -> guests, this::work);
+    private final BackupOrders orders =
+            new BackupOrders("b", () -> guests, this::work, new TimeTeller("b", List::of, InstantSource.system()));
 
     private BackupReport work(Assignment assignment, Consumer<BackupProgress> progress) throws InterruptedException {
         Begun work = new Begun(assignment, progress, Thread.currentThread(), new LinkedBlockingQueue<>());

@@ -1,9 +1,11 @@
 package dev.holdfast.recovery.spec;
 
+import dev.holdfast.core.backup.BackupCalendar;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DurationText;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -39,9 +41,29 @@ final class BackupSection {
                                 .orElse(BackupKeep.DEFAULT),
                         NEVER.contains(fields.text("prove", "").toLowerCase(Locale.ROOT))
                                 ? null
-                                : duration(fields, "prove", BackupPolicy.DEFAULT_PROVE)));
+                                : duration(fields, "prove", BackupPolicy.DEFAULT_PROVE),
+                        at(fields),
+                        zone(fields)));
         fields.end();
         return policy;
+    }
+
+    private static String at(YamlSection fields) {
+        String at = fields.text("at", null);
+        return at == null ? null : at.strip().replaceFirst("^(?=\\d:)", "0");
+    }
+
+    /** Without one, a time of day is that of this machine. It is written down, so that all nodes mean the same. */
+    private static String zone(YamlSection fields) {
+        String zone = fields.text("zone", null);
+        if (zone == null) {
+            return at(fields) == null ? null : ZoneId.systemDefault().getId();
+        }
+        if (BackupCalendar.zoneOf(zone).isEmpty()) {
+            fields.refuse("zone", zone, "must be a time zone, such as Europe/Berlin or UTC; 'timedatectl list-timezones' lists them");
+            return null;
+        }
+        return zone;
     }
 
     private static Optional<BackupKeep> keep(YamlSection fields, Problems problems) {

@@ -129,8 +129,13 @@ public final class GuestSpecText {
         fields.put("maxBackOff", text(policy.maxBackOff()));
         fields.put("maxRelocations", policy.maxRelocations());
         fields.put("relocationWindow", text(policy.relocationWindow()));
-        fields.put("onShutdown", lower(policy.onShutdown()));
-        fields.put("retryError", policy.retryError().isZero() ? "none" : text(policy.retryError()));
+        // Each backup holds this text, and an older release refuses a key that it does not know.
+        if (policy.onShutdown() != RestartPolicy.DEFAULT.onShutdown()) {
+            fields.put("onShutdown", lower(policy.onShutdown()));
+        }
+        if (!policy.retryError().equals(RestartPolicy.DEFAULT.retryError())) {
+            fields.put("retryError", policy.retryError().isZero() ? "none" : text(policy.retryError()));
+        }
         return fields;
     }
 
@@ -161,6 +166,8 @@ public final class GuestSpecText {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("to", policy.to());
         fields.put("every", text(policy.every()));
+        putIfGiven(fields, "at", policy.at());
+        putIfGiven(fields, "zone", policy.zone());
         fields.put("keep", keep);
         fields.put("prove", policy.prove() == null ? "none" : text(policy.prove()));
         return fields;

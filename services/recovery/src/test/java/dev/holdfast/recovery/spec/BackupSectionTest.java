@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import java.time.Duration;
+import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,8 +39,25 @@ class BackupSectionTest {
                 .isEqualTo(new BackupPolicy("vault", Duration.ofHours(6), keep, null));
     }
 
+    @Test
+    void aTimeOfDayNeedsNoQuotesAndIsThatOfThisMachineWithoutAZone() {
+        assertThat(accepted("backup: {to: vault, at: 14:30, zone: Asia/Tokyo}").backup())
+                .extracting(BackupPolicy::at, BackupPolicy::zone)
+                .containsExactly("14:30", "Asia/Tokyo");
+        assertThat(accepted("backup:\n  to: vault\n  at: 2:30").backup())
+                .extracting(BackupPolicy::at, BackupPolicy::zone)
+                .containsExactly("02:30", ZoneId.systemDefault().getId());
+    }
+
+    /** An older node proves the backups of a newer one, and reads this text in them. */
+    @Test
+    void keysOfThisReleaseAreWrittenOnlyIfTheyAreUsed() {
+        assertThat(GuestSpecText.yaml(accepted("backup: {to: vault}")))
+                .doesNotContain(" at:", "zone:", "onShutdown:", "retryError:");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"{to: vault}", "{to: '007', every: 90s, prove: none, keep: {daily: 0d, weekly: 25h}}"})
+    @ValueSource(strings = {"{to: vault}", "{to: vault, at: '02:30', zone: '+02:00', every: 6h}", "{to: '007', every: 90s, prove: none, keep: {daily: 0d, weekly: 25h}}"})
     void whatIsWrittenIsReadAgain(String backup) {
         GuestSpec spec = accepted("backup: " + backup);
 
@@ -54,6 +72,10 @@ class BackupSectionTest {
                 "{every: 24h}                      | backup.to           | to: vault",
                 "{to: vault, every: daily}         | backup.every        | 24h or 14d",
                 "{to: vault, every: 1s}            | backup.every        | 10 s",
+                "{to: vault, at: 870}              | backup.at           | in quotes",
+                "{to: vault, at: 24:00}            | backup.at           | 23:59",
+                "{to: vault, at: 2:30, every: 36h} | backup.every        | whole days",
+                "{to: vault, at: 2:30, zone: Bern} | backup.zone         | Europe/Berlin",
                 "{to: vault, prove: 1M}            | backup.prove        | minutes",
                 "{to: vault, keep: {daily: 7}}     | backup.keep.daily   | a unit",
                 "{to: vault, keep: {monthly: 12m}} | backup.keep.monthly | 365d",

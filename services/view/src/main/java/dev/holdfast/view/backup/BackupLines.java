@@ -24,6 +24,7 @@ public final class BackupLines {
             .column("TARGET", guest -> guest.policy().to())
             .column("BACKUP", GuestBackups::summary)
             .column("ADDED", GuestBackups::added)
+            .column("NEXT", GuestBackups::next)
             .column(
                     "NOTE",
                     guest -> Stream.concat(guest.activity().stream(), guest.setbacks().stream())
@@ -42,7 +43,12 @@ public final class BackupLines {
                 state.guests().values().stream()
                         .filter(guest -> guest.spec().backup() != null)
                         .map(guest -> new GuestBackups(
-                                guest.name(), guest.spec().backup(), guest.backupsOrNone(), now, secrets))
+                                guest.name(),
+                                guest.spec().backup(),
+                                guest.backupsOrNone(),
+                                now,
+                                state.clock().now(),
+                                secrets))
                         .toList(),
                 now);
     }

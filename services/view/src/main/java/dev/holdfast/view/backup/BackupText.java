@@ -10,7 +10,7 @@ import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.BinaryOperator;
 public final class BackupText {
 
     private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm VV", Locale.ROOT);
 
     private BackupText() {}
 
@@ -131,7 +131,11 @@ public final class BackupText {
 
     /** {@code 2026-03-01 02:10 UTC}; null for null. */
     public static String time(Instant at) {
-        return at == null ? null : TIME.format(at);
+        return at == null ? null : time(at, ZoneId.of("UTC"));
+    }
+
+    static String time(Instant at, ZoneId zone) {
+        return TIME.format(at.atZone(zone));
     }
 
     /** {@code 1 file}, {@code 2 files}. */

@@ -2,7 +2,9 @@ package dev.holdfast.view.backup;
 
 import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.backup.Backup;
+import dev.holdfast.core.backup.BackupCalendar;
 import dev.holdfast.core.backup.BackupOrder;
+import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.BackupPolicy;
@@ -19,8 +21,10 @@ import java.util.Optional;
  * How the backups of a guest with {@code backup:} stand at one moment.
  *
  * @param now wall time; no decision depends on it
+ * @param logTime the same moment by the clock of {@link BackupTimes}
  */
-public record GuestBackups(String guest, BackupPolicy policy, Backups backups, Instant now, Secrets secrets) {
+public record GuestBackups(
+        String guest, BackupPolicy policy, Backups backups, Instant now, Duration logTime, Secrets secrets) {
 
     /** {@code backup 14 h old, proven 3 days ago}: the age of the data never stands without its proof. */
     public String summary() {
@@ -69,6 +73,33 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
                         && since(newest.at()).compareTo(policy.every().multipliedBy(2)) > 0);
     }
 
+    /** When the next regular backup is due; now if it is. Null if that is not known. */
+    private Instant nextAt() {
+        BackupTimes times = backups.times();
+        if (times == null) {
+            return null;
+        } else if (times.made() == null || times.dueSince() != null || times.makeRetry() != null) {
+            return now;
+        } else if (policy.at() != null) {
+            return BackupCalendar.of(policy).map(calendar -> calendar.next(now)).orElse(null);
+        }
+        Duration left = times.lastRegular().plus(policy.every()).minus(logTime);
+        return left.isPositive() ? now.plus(left) : now;
+    }
+
+    /** {@code 2026-03-02 02:30 Europe/Berlin}, or {@code due now}; null if it is not known. */
+    public String next() {
+        Instant next = nextAt();
+        if (next == null) {
+            return backups.times() == null ? null : "unknown zone " + policy.zone();
+        }
+        return next.equals(now)
+                ? "due now"
+                : BackupCalendar.of(policy)
+                        .map(calendar -> BackupText.time(next, calendar.zone()))
+                        .orElseGet(() -> BackupText.time(next));
+    }
+
     /** What the newest run added; null if there is none. */
     public String added() {
         return backups.newest()
@@ -114,6 +145,9 @@ public record GuestBackups(String guest, BackupPolicy policy, Backups backups, I
         return Fields.of("summary", summary())
                 .and("target", policy.to())
                 .and("everyMs", policy.every())
+                .and("at", policy.at())
+                .and("zone", policy.zone())
+                .and("nextAt", nextAt())
                 .and("proveMs", policy.prove())
                 .and("ageMs", newest == null ? null : since(newest.dataAt()))
                 .and(

@@ -15,6 +15,7 @@ import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
+import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
@@ -26,6 +27,7 @@ import dev.holdfast.view.output.OutputFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class BackupLinesTest {
@@ -35,7 +37,7 @@ class BackupLinesTest {
     private static final Proof PASSED = proof(PROVEN, 0, 1, "200");
 
     private static GuestBackups guest(BackupPolicy policy, Backups backups) {
-        return new GuestBackups("db", policy, backups, NOW, Secrets.NONE);
+        return new GuestBackups("db", policy, backups, NOW, Duration.ZERO, Secrets.NONE);
     }
 
     private static Backups proofs(Proof proven, Proof unproven) {
@@ -65,7 +67,7 @@ class BackupLinesTest {
 
     @Test
     void aBackupFromBeforeALongOutageIsNotSoundThoughTheLogDoesNotCallItLate() {
-        GuestBackups later = new GuestBackups("db", DAILY, proofs(PASSED, null), day(25), Secrets.NONE);
+        GuestBackups later = new GuestBackups("db", DAILY, proofs(PASSED, null), day(25), Duration.ZERO, Secrets.NONE);
 
         assertThat(guest(DAILY, proofs(PASSED, null)).isSound()).isTrue();
         assertThat(later.isSound()).isFalse();
@@ -100,6 +102,22 @@ class BackupLinesTest {
         assertThat(Json.line(guest.fields()))
                 .contains("\"ageMs\":50400000", "\"late\":true")
                 .doesNotContain("hunter22");
+    }
+
+    @Test
+    void theNextBackupIsShownByItsIntervalOrInItsOwnZone() {
+        Duration made = Duration.ofHours(-4);
+        BackupTimes times = new BackupTimes(
+                made, Map.of(), made, made, made, null, null, null, 0, null, null, List.of(), null, null, null, null, null, null);
+        Backups backups = new Backups(null, null, null, null, false, THREE, null, null, null, null, times);
+        Instant noon = Instant.parse("2026-01-10T12:00:00Z");
+        BackupPolicy nightly = new BackupPolicy("vault", DAILY.every(), DAILY.keep(), null, "02:30", "Europe/Berlin");
+
+        assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ZERO, Secrets.NONE).next()).isEqualTo("2026-01-11 08:00 UTC");
+        assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ofDays(1), Secrets.NONE).next()).isEqualTo("due now");
+        GuestBackups atNight = new GuestBackups("db", nightly, backups, noon, Duration.ZERO, Secrets.NONE);
+        assertThat(atNight.next()).isEqualTo("2026-01-11 02:30 Europe/Berlin");
+        assertThat(Json.line(atNight.fields())).contains("\"nextAt\":\"2026-01-11T01:30:00");
     }
 
     @Test
