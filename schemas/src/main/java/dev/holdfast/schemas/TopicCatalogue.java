@@ -116,7 +116,8 @@ public final class TopicCatalogue {
             "Orders about the copies of a guest's volume, each to one incarnation of one node.",
             false,
             false,
-            List.of("PromoteReplica", "ReplicateFinal", "SetAside", "ReplicateNow", "HoldReplication", "DropAside"),
+            List.of("PromoteReplica", "ReplicateFinal", "SetAside", "ReplicateNow", "HoldReplication", "DropAside",
+                    "DeleteVolume"),
             EVENTS,
             byBroker(all(), OUTPUT_BYTES));
 
@@ -130,7 +131,7 @@ public final class TopicCatalogue {
             List.of("SnapshotTaken", "SnapshotDropped", "Replicated", "ReplicationFailed", "ReplicaPromoted",
                     "PromoteFailed", "SetAsideDone", "SetAsideFailed", "DropAsideDone", "DropAsideFailed",
                     "TransferUnderWay", "BackupUnderWay", "BackupMade", "BackupFailed", "BackupProven", "ProofFailed",
-                    "BackupTimeReached"),
+                    "BackupTimeReached", "DeletionReport", "DiskSizes"),
             Duration.ofDays(7),
             byWriter(all(), INPUT_BYTES));
 

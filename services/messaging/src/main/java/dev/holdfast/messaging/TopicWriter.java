@@ -1,5 +1,6 @@
 package dev.holdfast.messaging;
 
+import dev.holdfast.encoding.binding.BindingException;
 import dev.holdfast.schemas.Topic;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Callback;
@@ -28,7 +29,7 @@ public final class TopicWriter<T> {
      *
      * @param callback null for none
      * @throws ClassCastException if the body is no record
-     * @throws dev.holdfast.encoding.binding.BindingException if the topic cannot carry the body
+     * @throws BindingException if the topic cannot carry the body
      */
     public Future<RecordMetadata> send(String key, T body, Callback callback) {
         return producer.send(encoder.record(topic, key, (Record) body), callback);
@@ -36,6 +37,16 @@ public final class TopicWriter<T> {
 
     public Future<RecordMetadata> send(String key, T body) {
         return send(key, body, null);
+    }
+
+    /** Whether the schema in force knows such a record. */
+    public boolean carries(T body) {
+        try {
+            encoder.value(topic, (Record) body);
+            return true;
+        } catch (BindingException notInForce) {
+            return false;
+        }
     }
 
     /**

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The live volumes of this node, as starts find them. */
+/** The live volumes of this node, as starts find them. A guest is named by its storage name here. */
 public interface GuestVolumes {
 
     /**

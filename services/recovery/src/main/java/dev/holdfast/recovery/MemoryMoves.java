@@ -162,7 +162,8 @@ public record MemoryMoves(MemoryFolder memories, Target target) {
                 memories.forget(order.guest());
                 return Optional.empty();
             }
-            String snapshot = order.newVolume() ? null : volumes.promoted(order.guest(), order.epoch()).orElse(null);
+            String snapshot =
+                    order.newVolume() ? null : volumes.promoted(order.spec().storageName(), order.epoch()).orElse(null);
             return memories.take(order.guest(), snapshot, likeness.host(), likeness.machine());
         } catch (IOException | RuntimeException unusable) {
             LOG.warn("{} boots: {}", order.guest(), unusable.toString());

@@ -28,7 +28,8 @@ final class VolumeAge {
 
     /** Why the guest must not start from the volume here; empty if it may. */
     Optional<String> refusal(StartGuest order) throws IOException, InterruptedException {
-        if (order.newVolume() || node.volumes().promoted(order.guest(), order.epoch()).isPresent()) {
+        String volume = order.spec().storageName();
+        if (order.newVolume() || node.volumes().promoted(volume, order.epoch()).isPresent()) {
             return Optional.empty();
         }
         Optional<GuestState> known = awaitKnown(order);
@@ -36,7 +37,7 @@ final class VolumeAge {
             return Optional.of("this node has not read the state of its replicas yet");
         }
         Optional<Snapshot> copy = newestElsewhere(known.get());
-        return copy.isPresent() && node.volumes().wentBack(order.guest(), copy.get())
+        return copy.isPresent() && node.volumes().wentBack(volume, copy.get())
                 ? Optional.of(StartFailed.OLDER_VOLUME + "the disk of " + node.node() + " went back, and the copy of "
                         + copy.get() + " elsewhere is newer than the volume here")
                 : Optional.empty();

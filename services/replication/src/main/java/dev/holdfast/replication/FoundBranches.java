@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports branches that this node keeps without an order, so that people find them listed and they expire as others do. */
+/**
+ * Reports branches that this node keeps without an order, so that people find them listed and they expire as others do. The
+ * reports name the guest by its storage name.
+ */
 final class FoundBranches {
 
     private static final Logger LOG = LoggerFactory.getLogger(FoundBranches.class);

@@ -98,12 +98,12 @@ final class LastIncrement {
 
     private SnapshotOutcome take(ReplicateFinal order) throws IOException {
         return driver.snapshot(new SnapshotRequest(
-                order.guest(), order.epoch(), nextSequence(order), owner.node(), owner.incarnation(), clock,
+                order.storageName(), order.epoch(), nextSequence(order), owner.node(), owner.incarnation(), clock,
                 Pause.NOT_RUNNING, ANY_TIME));
     }
 
     private long nextSequence(ReplicateFinal order) throws IOException {
-        return driver.newest(order.guest())
+        return driver.newest(order.storageName())
                 .map(StoredSnapshot::snapshot)
                 .filter(snapshot -> snapshot.epoch() == order.epoch())
                 .map(snapshot -> snapshot.sequence() + 1)
@@ -115,7 +115,7 @@ final class LastIncrement {
                 order.guest(), owner.node(), owner.incarnation(), last, 0, true));
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             LongTransfer reported = new LongTransfer(order.guest(), owner, order.target(), last, reports, clock);
-            switch (sender.send(order.guest(), last, order.target(), reported)) {
+            switch (sender.from(order.storageName()).send(order.guest(), last, order.target(), reported)) {
                 case SnapshotSender.Sent.Arrived arrived -> {
                     return;
                 }

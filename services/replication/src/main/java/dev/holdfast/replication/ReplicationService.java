@@ -1,5 +1,6 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.event.GuestEvent.DeleteVolume;
 import dev.holdfast.core.event.GuestEvent.DropAside;
 import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.HoldReplication;
@@ -8,13 +9,16 @@ import dev.holdfast.core.event.GuestEvent.ReplicateFinal;
 import dev.holdfast.core.event.GuestEvent.ReplicateNow;
 import dev.holdfast.core.event.GuestEvent.SetAside;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.event.GuestEvent.VolumeOrder;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.messaging.ReadingLoop;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.messaging.RecordDecoder;
@@ -32,14 +36,18 @@ import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -62,6 +70,7 @@ public final class ReplicationService implements AutoCloseable {
 
     private static final int MOST_POLLS = 20;
     private static final Duration UNDER_WAY = Duration.ofSeconds(30);
+    private static final Duration DELETE_AGAIN = Duration.ofSeconds(15);
 
     private final Owner owner;
     private final String node;
@@ -82,11 +91,17 @@ public final class ReplicationService implements AutoCloseable {
     private final Duration stallLimit;
     private final Supplier<Duration> clock;
     private final Function<StartGuest, Placeholders> placeholders;
+    private final Function<String, Optional<GuestState>> known;
     private final Function<String, Optional<ReplicationPolicy>> specified;
     private final Consumer<byte[], byte[]> consumer;
     private final TopicReader reader;
+    private final Predicate<ReplicaReport> carried;
+    // By storage name, as the workers: a guest's name may pass to another guest.
     private final Map<String, OwnedGuest> owned = new ConcurrentHashMap<>();
     private final Map<String, StartGuest> started = new ConcurrentHashMap<>();
+    // By the guest's name.
+    private final Map<String, StartGuest> heard = new ConcurrentHashMap<>();
+    private final Map<String, DiskGrowth> growths = new ConcurrentHashMap<>();
     private final Map<String, HoldReplication> holds = new ConcurrentHashMap<>();
     private final Map<String, ReplicationPolicy> policies = new ConcurrentHashMap<>();
     private final Map<String, ExecutorService> workers = new ConcurrentHashMap<>();
@@ -140,7 +155,9 @@ public final class ReplicationService implements AutoCloseable {
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.clock = clock;
         this.placeholders = placeholders;
+        this.known = _ -> Optional.empty();
         this.specified = specified;
+        this.carried = report -> reports.carries(report);
         this.lastIncrement = new LastIncrement(owner, driver, clock, sender, memory, this.reports::file);
         this.consumer = consumer;
         this.reader = new TopicReader(consumer, decoder);
@@ -185,7 +202,8 @@ public final class ReplicationService implements AutoCloseable {
 
     private void read() {
         peers = List.copyOf(others.get());
-        owned.forEach((name, guest) -> guest.replicateTo(targets(name)));
+        owned.forEach((volume, guest) -> guest.replicateTo(targets(started.get(volume).guest())));
+        growths.forEach((name, growth) -> known.apply(name).ifPresent(growth::look));
         reader.pollKept(POLL).forEach(this::take);
     }
 
@@ -203,10 +221,10 @@ public final class ReplicationService implements AutoCloseable {
             case ReceiveEvent.Kept kept -> {
                 LOG.warn("the replica of {} was newer than what epoch {} began with on {}: it is kept as {}",
                         kept.hello().guest(), kept.hello().epoch(), kept.hello().source(), kept.aside().name());
-                branches.tell(kept.hello().guest(), kept.aside());
+                branches.tell(kept.hello().volume(), kept.aside());
             }
             case ReceiveEvent.Answered answered -> policy(answered.guest())
-                    .ifPresent(policy -> retain(answered.guest(), policy.keepTargets()));
+                    .ifPresent(policy -> retain(answered.volume(), policy.keepTargets()));
             case ReceiveEvent.Refused refused ->
                 LOG.info("refused to receive from {}: {}", refused.from(), refused.refusal().detail());
             case ReceiveEvent.Failed failed ->
@@ -224,7 +242,11 @@ public final class ReplicationService implements AutoCloseable {
 
     /** That of its last start, or of its specification if that start was too long ago; while it is not known, all copies stay. */
     Optional<ReplicationPolicy> policy(String guest) {
-        return Optional.ofNullable(policies.get(guest)).or(() -> specified.apply(guest));
+        return Optional.ofNullable(policies.get(guest)).or(() -> specified(guest));
+    }
+
+    private Optional<ReplicationPolicy> specified(String guest) {
+        return specified.apply(guest);
     }
 
     private void retain(String guest, int keep) {
@@ -237,20 +259,56 @@ public final class ReplicationService implements AutoCloseable {
 
     private void carryOut(GuestOrder order) {
         switch (order) {
-            case StartGuest start -> worker(start.guest()).execute(() -> own(start));
+            case StartGuest start -> {
+                heard.put(start.guest(), start);
+                worker(volumeOf(start)).execute(() -> own(start));
+            }
             case PromoteReplica promote -> inTurn(promote, () -> reports.file(orders.promote(promote)));
             case SetAside aside -> inTurn(aside, () -> reports.file(orders.setAside(aside)));
             case ReplicateFinal last -> inTurn(last, () -> replicateFinal(last));
             case ReplicateNow now -> inTurn(now, () -> replicateNow(now));
-            case HoldReplication hold -> inTurn(hold, () -> hold(hold));
+            case HoldReplication hold -> {
+                holds.put(hold.guest(), hold);
+                inTurn(hold, () -> hold(hold));
+            }
+            case DeleteVolume delete -> inTurn(delete, () -> delete(delete, null));
             case DropAside drop -> inTurn(drop, () -> reports.file(orders.dropAside(drop)));
             default -> { }
         }
     }
 
+    /** An order about a run has none of its own. */
+    private String volumeOf(GuestOrder order) {
+        if (order instanceof VolumeOrder named) {
+            return named.storageName();
+        }
+        StartGuest start = heard.get(order.guest());
+        return start == null ? order.guest() : start.spec().storageName();
+    }
+
+    /** Tried until it is done or this is closed; a failure is reported when it is news. */
+    private void delete(DeleteVolume order, String lastFailure) {
+        OwnedGuest guest = owned.get(order.storageName());
+        if (guest != null && guest.epoch() < order.epoch()) {
+            owned.remove(order.storageName()).close();
+        }
+        ReplicaReport.DeletionReport report = orders.delete(order);
+        if (report.failure() == null || !report.failure().equals(lastFailure)) {
+            reports.file(report);
+        }
+        ExecutorService worker = worker(order.storageName());
+        if (report.failure() != null) {
+            CompletableFuture.delayedExecutor(DELETE_AGAIN.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+                if (!worker.isShutdown()) {
+                    worker.execute(() -> delete(order, report.failure()));
+                }
+            });
+        }
+    }
+
     private void inTurn(GuestOrder order, Runnable work) {
         LOG.info("{}", order.summary());
-        worker(order.guest()).execute(() -> {
+        worker(volumeOf(order)).execute(() -> {
             try {
                 work.run();
             } catch (RuntimeException failed) {
@@ -265,50 +323,61 @@ public final class ReplicationService implements AutoCloseable {
     }
 
     private void own(StartGuest start) {
-        OwnedGuest before = owned.remove(start.guest());
+        String volume = start.spec().storageName();
+        OwnedGuest before = owned.remove(volume);
         if (before != null) {
             before.close();
         }
-        started.put(start.guest(), start);
+        started.put(volume, start);
         try {
             sender.begins(start);
         } catch (IOException unreadable) {
             LOG.warn("cannot tell which snapshot {} started from: {}", start.guest(), unreadable.getMessage());
         }
-        OwnedGuest now = new OwnedGuest(
-                start, owner, new GuardedRun(start, guard, placeholders), driver, clock, reports::file,
-                peer -> feed(start, peer));
+        GuardedRun run = new GuardedRun(start, guard, placeholders);
+        OwnedGuest now = new OwnedGuest(start, owner, run, driver, clock, reports::file, peer -> feed(start, peer));
         now.replicateTo(targets(start.guest()));
         HoldReplication hold = holds.get(start.guest());
         // The two come on different topics; an order about a run is always given after the order to start it.
         if (hold != null && hold.epoch() == start.epoch()) {
             now.hold(hold.hold());
         }
-        owned.put(start.guest(), now);
+        owned.put(volume, now);
+        if (start.spec().machine() != null) {
+            growths.put(start.guest(), new DiskGrowth(
+                    start, driver.livePath(volume), MachineSockets.of(guard.runFolder(), start.guest()).copies(),
+                    () -> run.state() == OwnedProcess.State.RUN, this::fileIfCarried));
+        }
+    }
+
+    private void fileIfCarried(ReplicaReport report) {
+        if (carried.test(report)) {
+            reports.file(report);
+        }
     }
 
     /** Sends a guest's snapshots to a node, from the next one that is taken. */
     private TargetFeed feed(StartGuest start, String peer) {
         return new TargetFeed(
-                start.guest(), owner, peer, start.spec().replication().interval(), sender, reports::file, clock);
+                start.guest(), owner, peer, start.spec().replication().interval(), sender.from(start.spec().storageName()),
+                reports::file, clock);
     }
 
     /** By the newest specification, not that of the start: placement counts on a change at once. */
     List<String> targets(String guest) {
-        ReplicationPolicy policy = specified.apply(guest).orElseGet(() -> policies.getOrDefault(guest, ReplicationPolicy.DEFAULT));
+        ReplicationPolicy policy = specified(guest).orElseGet(() -> policies.getOrDefault(guest, ReplicationPolicy.DEFAULT));
         return peers.stream().filter(policy::isTarget).toList();
     }
 
     private void hold(HoldReplication order) {
-        holds.put(order.guest(), order);
-        OwnedGuest guest = owned.get(order.guest());
+        OwnedGuest guest = owned.get(volumeOf(order));
         if (guest != null && guest.epoch() == order.epoch()) {
             guest.hold(order.hold());
         }
     }
 
     private void replicateNow(ReplicateNow order) {
-        OwnedGuest guest = owned.get(order.guest());
+        OwnedGuest guest = owned.get(volumeOf(order));
         if (guest != null && guest.epoch() == order.epoch()) {
             guest.replicateTo(targets(order.guest()));
             guest.replicateNow(order.command());
@@ -321,28 +390,31 @@ public final class ReplicationService implements AutoCloseable {
 
     /** How the copies of each guest that runs here stand, in the order of their names. */
     public List<CopyStatus> copies() {
-        return owned.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .flatMap(guest -> guest.getValue().status().stream())
+        return owned.values().stream()
+                .flatMap(guest -> guest.status().stream())
+                .sorted(Comparator.comparing(CopyStatus::guest))
                 .toList();
     }
 
     private void replicateFinal(ReplicateFinal order) {
         try {
-            OwnedGuest guest = owned.get(order.guest());
+            OwnedGuest guest = owned.get(volumeOf(order));
             if (guest != null && guest.epoch() == order.epoch()) {
                 guest.endSchedule(UNDER_WAY);
             }
-            lastIncrement.carryOut(order, started.get(order.guest()), () -> mayRun(order.guest()));
-            policy(order.guest()).ifPresent(policy -> retain(order.guest(), policy.keep()));
+            lastIncrement.carryOut(order, started.get(order.storageName()), () -> mayRun(order));
+            policy(order.guest()).ifPresent(policy -> retain(order.storageName(), policy.keep()));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private boolean mayRun(String guest) {
+    /** It may have been renamed and started since the order was given. */
+    private boolean mayRun(ReplicateFinal order) {
         return !(guard.list() instanceof Answer.Given<List<GuestView>> given)
-                || given.value().stream().anyMatch(view -> view.guest().equals(guest));
+                || given.value().stream().anyMatch(view -> view.guest().equals(order.guest())
+                        || Optional.ofNullable(heard.get(view.guest()))
+                                .filter(start -> start.spec().storageName().equals(order.storageName())).isPresent());
     }
 
     @Override

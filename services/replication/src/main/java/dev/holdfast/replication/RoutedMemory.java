@@ -48,7 +48,7 @@ public final class RoutedMemory implements LastMemory {
     /** Why a node would not take the memory of a machine that runs here; empty if it would. */
     public Optional<String> refusal(String node, MemoryFolder.Label label, long bytes) {
         return incarnations.apply(node)
-                .map(known -> sender.ask(routes.apply(node), offer(label, node, known, "", bytes)))
+                .map(known -> sender.ask(routes.apply(node), offer(label, label.guest(), node, known, "", bytes)))
                 .orElseGet(() -> Optional.of(node + " has sent no heartbeat since this node started"));
     }
 
@@ -58,7 +58,7 @@ public final class RoutedMemory implements LastMemory {
             Optional<MemoryFolder.Leaving> memory = memories.leaving(order.guest(), order.epoch());
             if (memory.isPresent()) {
                 MemoryOffer offer = offer(
-                        memory.get().label(), order.target(), order.targetIncarnation(), last.id(),
+                        memory.get().label(), order.storageName(), order.target(), order.targetIncarnation(), last.id(),
                         Files.size(memory.get().file()));
                 sender.send(routes.apply(order.target()), offer, memory.get().file(), within).ifPresent(why ->
                         LOG.warn("{} boots on {}, as its memory did not get there: {}", order.guest(), order.target(), why));
@@ -71,10 +71,12 @@ public final class RoutedMemory implements LastMemory {
         }
     }
 
-    private MemoryOffer offer(MemoryFolder.Label label, String target, Incarnation known, String snapshot, long bytes) {
+    private MemoryOffer offer(
+            MemoryFolder.Label label, String volume, String target, Incarnation known, String snapshot, long bytes) {
         return new MemoryOffer(
                 new Hello(
-                        label.guest(), label.epoch(), owner.node(), owner.incarnation(), target, known, snapshot, List.of()),
+                        label.guest(), label.epoch(), owner.node(), owner.incarnation(), target, known, snapshot, List.of(),
+                        Optional.empty(), volume),
                 label.host(), bytes);
     }
 }

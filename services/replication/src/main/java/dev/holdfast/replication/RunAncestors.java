@@ -17,7 +17,7 @@ final class RunAncestors {
     private record Beginning(long epoch, Ancestor ancestor) {}
 
     private final VolumeDriver driver;
-    private final Map<String, Beginning> byGuest = new ConcurrentHashMap<>();
+    private final Map<String, Beginning> byVolume = new ConcurrentHashMap<>();
 
     RunAncestors(VolumeDriver driver) {
         this.driver = driver;
@@ -25,22 +25,23 @@ final class RunAncestors {
 
     /** To be called before the first snapshot of the run: older ones may go with it, and then nothing can be said any more. */
     void begins(StartGuest start) throws IOException {
-        byGuest.remove(start.guest());
+        String volume = start.spec().storageName();
+        byVolume.remove(volume);
         if (start.newVolume()) {
-            byGuest.put(start.guest(), new Beginning(start.epoch(), Ancestor.ofNewVolume(start.epoch())));
+            byVolume.put(volume, new Beginning(start.epoch(), Ancestor.ofNewVolume(start.epoch())));
             return;
         }
-        Stream.concat(driver.snapshots(start.guest()).stream(), driver.replicas(start.guest()).stream())
+        Stream.concat(driver.snapshots(volume).stream(), driver.replicas(volume).stream())
                 .map(StoredSnapshot::snapshot)
                 .max(Snapshot.NEWEST_LAST)
                 .filter(newest -> newest.epoch() < start.epoch())
-                .ifPresent(newest -> byGuest.put(start.guest(), new Beginning(
+                .ifPresent(newest -> byVolume.put(volume, new Beginning(
                         start.epoch(), new Ancestor(newest.epoch(), newest.sequence()))));
     }
 
     /** Empty if it is not known, as in a process that did not see the start under that epoch. */
-    Optional<Ancestor> of(String guest, long epoch) {
-        return Optional.ofNullable(byGuest.get(guest))
+    Optional<Ancestor> of(String volume, long epoch) {
+        return Optional.ofNullable(byVolume.get(volume))
                 .filter(beginning -> beginning.epoch() == epoch)
                 .map(Beginning::ancestor);
     }

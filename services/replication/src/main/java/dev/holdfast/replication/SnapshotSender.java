@@ -25,6 +25,11 @@ public interface SnapshotSender {
     /** A guest is started here: to be called before the first snapshot of that run. */
     default void begins(StartGuest start) throws IOException {}
 
+    /** One for a guest with that storage name. */
+    default SnapshotSender from(String volume) {
+        return this;
+    }
+
     /**
      * Returns when the target has answered or cannot be reached; never throws for what the network does.
      *

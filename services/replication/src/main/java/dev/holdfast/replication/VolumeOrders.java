@@ -1,5 +1,6 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.event.GuestEvent.DeleteVolume;
 import dev.holdfast.core.event.GuestEvent.DropAside;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.SetAside;
@@ -9,6 +10,8 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.replication.volume.Aside;
+import dev.holdfast.replication.volume.Erasure;
+import dev.holdfast.replication.volume.Failure;
 import dev.holdfast.replication.volume.Promotion;
 import dev.holdfast.replication.volume.ReceiveKill;
 import dev.holdfast.replication.volume.ReplicaFloors;
@@ -25,8 +28,8 @@ final class VolumeOrders {
     private final Incarnation incarnation;
     private final GuardClient guard;
     private final VolumeDriver driver;
-    private final Promotion promotion;
-    private final Supersession supersession;
+    private final ReplicaFloors floors;
+    private final ReceiveKill receives;
 
     VolumeOrders(
             String node,
@@ -39,14 +42,15 @@ final class VolumeOrders {
         this.incarnation = incarnation;
         this.guard = guard;
         this.driver = driver;
-        this.promotion = new Promotion(driver, incarnation, floors, receives, this::userOf);
-        this.supersession = new Supersession(driver, incarnation, floors, receives, this::userOf);
+        this.floors = floors;
+        this.receives = receives;
     }
 
     /** ReplicaPromoted or PromoteFailed. */
     ReplicaReport promote(PromoteReplica order) {
+        Promotion promotion = new Promotion(driver, incarnation, floors, receives, _ -> userOf(order.guest(), Long.MAX_VALUE));
         Promotion.Outcome outcome = promotion.run(new Promotion.Command(
-                order.guest(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum())));
+                order.storageName(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum())));
         return switch (outcome) {
             case Promotion.Outcome.Promoted promoted -> new ReplicaReport.ReplicaPromoted(
                     order.guest(), node, incarnation, order.epoch(), promoted.snapshot().snapshot());
@@ -57,8 +61,10 @@ final class VolumeOrders {
 
     /** SetAsideDone or SetAsideFailed. */
     ReplicaReport setAside(SetAside order) {
+        Supersession supersession =
+                new Supersession(driver, incarnation, floors, receives, _ -> userOf(order.guest(), Long.MAX_VALUE));
         Supersession.Outcome outcome = supersession.run(new Supersession.Command(
-                order.guest(), order.epoch(), order.incarnation(),
+                order.storageName(), order.epoch(), order.incarnation(),
                 order.promoted() == null ? "" : order.promoted()));
         return switch (outcome) {
             case Supersession.Outcome.Done done -> new ReplicaReport.SetAsideDone(
@@ -72,7 +78,7 @@ final class VolumeOrders {
     /** DropAsideDone or DropAsideFailed. */
     ReplicaReport dropAside(DropAside order) {
         try {
-            driver.deleteAside(order.guest(), order.aside());
+            driver.deleteAside(order.storageName(), order.aside());
             return new ReplicaReport.DropAsideDone(order.guest(), node, incarnation, order.aside());
         } catch (IOException | IllegalArgumentException failed) {
             return new ReplicaReport.DropAsideFailed(
@@ -80,11 +86,24 @@ final class VolumeOrders {
         }
     }
 
+    /** A guest of that name that was started after the order is a later one, with a volume of its own. */
+    ReplicaReport.DeletionReport delete(DeleteVolume order) {
+        Erasure erasure = new Erasure(driver, incarnation, floors, receives, _ -> userOf(order.guest(), order.epoch()));
+        try {
+            boolean found = erasure.run(order.storageName(), order.epoch(), order.incarnation());
+            return new ReplicaReport.DeletionReport(order.guest(), node, incarnation, order.epoch(), found, null);
+        } catch (IOException | RuntimeException failed) {
+            String reason = Failure.describe(failed);
+            return new ReplicaReport.DeletionReport(
+                    order.guest(), node, incarnation, order.epoch(), true, reason.substring(0, Math.min(reason.length(), 1000)));
+        }
+    }
+
     /** The guard knows every process of a guest; if it does not say, somebody may be using the volume. */
-    private Optional<String> userOf(String guest) {
+    private Optional<String> userOf(String guest, long beforeEpoch) {
         return switch (guard.list()) {
             case Answer.Given<List<GuestView>> given -> given.value().stream()
-                    .filter(view -> view.guest().equals(guest))
+                    .filter(view -> view.guest().equals(guest) && view.epoch() < beforeEpoch)
                     .findFirst()
                     .map(view -> "process " + view.main() + " of epoch " + view.epoch());
             case Answer.Refused<List<GuestView>> refused -> Optional.of("unknown: " + refused.detail());

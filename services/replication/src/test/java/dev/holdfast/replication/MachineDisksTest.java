@@ -2,8 +2,18 @@ package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.RestartPolicy;
+import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.guard.qemu.MonitorDialog;
 import dev.holdfast.replication.volume.Pause;
@@ -20,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -138,6 +149,41 @@ class MachineDisksTest {
         assertThat(fifth.changedBytes()).as("a new QEMU does not know what changed").hasValue(64 * 1024);
         assertIsWhole(fifth);
         assertThat(store.guestFolder().resolve("disks")).doesNotExist();
+    }
+
+    @Test
+    void aDiskGrowsWhileItIsOpenAndNeverShrinksAndTheCopiesFollow() throws Exception {
+        write(0, "write -P 7 4M 1M");
+        StoredSnapshot first = taken(1).snapshot();
+        Store replica = Store.open(folder.resolve("b"));
+        replica.receiveWhole(store.stream(Optional.empty(), first.id()));
+        StartGuest start = new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, guest(null, null));
+
+        new DiskGrowth(start, store.live(), sockets.copies(), () -> false, _ -> { }).grow(guest(200L * MIB, null));
+        assertThat(store.live().resolve("system.raw")).as("in another run").hasSize(64 * MIB);
+        new DiskGrowth(start, store.live(), sockets.copies(), () -> true, _ -> { }).grow(guest(100L * MIB, 1024L * MIB));
+
+        write(0, "write -P 8 90M 64k");
+        StoredSnapshot grown = taken(2).snapshot();
+        write(0, "write -P 9 99M 64k");
+        SnapshotOutcome.Taken next = taken(3);
+        replica.receiveWhole(store.stream(Optional.of(first.id()), grown.id()));
+        replica.receiveWhole(store.stream(Optional.of(grown.id()), next.snapshot().id()));
+        replica.promote(2);
+        assertThat(next.changedBytes()).hasValue(64 * 1024);
+        assertThat(replica.live().resolve("system.raw")).hasSize(100 * MIB).hasSameBinaryContentAs(store.live().resolve("system.raw"));
+        assertThat(store.live().resolve("data.raw")).hasSize(2048L * MIB);
+    }
+
+    private static GuestSpec guest(Long system, Long data) {
+        MachineSpec machine = new MachineSpec(160L * MIB, 1, "max", null, MachineSpec.Firmware.BIOS,
+                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, system),
+                        disk("/srv/some.iso", MachineDisk.Kind.CDROM),
+                        new MachineDisk("data.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, data)),
+                List.of(), false, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.EMULATED);
+        return new GuestSpec(Store.GUEST, List.of(), Map.of(), VolumeKind.ANY, null, 22, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY, Duration.ZERO,
+                DrillPolicy.SWITCHOVER, null, null, null, machine);
     }
 
     @Test

@@ -271,6 +271,7 @@ final class Replication {
                         drop.guest(), machine.name, life.incarnation(), drop.aside()));
                 done(drop.guest());
             }
+            case GuestEvent.DeleteVolume delete -> throw new IllegalStateException("no simulated person asks for: " + delete.summary());
         }
     }
 

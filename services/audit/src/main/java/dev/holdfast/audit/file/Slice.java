@@ -1,10 +1,12 @@
 package dev.holdfast.audit.file;
 
 import dev.holdfast.audit.fold.JournalReader;
+import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.event.JournalEntry.JournalCheckpoint;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.journal.Chain;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -54,6 +56,9 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
                 now = input.recordedAt().equals(Instant.EPOCH) ? now : input.recordedAt();
                 name(input, guests, nodes);
             }
+            if (entry instanceof JournalDecision decided) {
+                name(decided.decision().event(), guests);
+            }
             if (entry instanceof JournalCheckpoint part && part.key().startsWith(GUEST_ENTITY)) {
                 guests.add(part.key().substring(GUEST_ENTITY.length()));
             }
@@ -70,6 +75,15 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
             chain = Chain.of(value);
         }
         return new Slice(first, first == 0 ? 0 : last, before, guests, nodes);
+    }
+
+    /** A guest's new name, and that of one whose data is deleted, may be the key of no input. */
+    private static void name(Event event, Set<String> guests) {
+        switch (event) {
+            case StorageEvent.GuestRenaming renaming -> guests.add(renaming.to());
+            case StorageEvent.DeletionBegun begun -> guests.add(begun.guest());
+            default -> { }
+        }
     }
 
     private static void name(JournalInput input, Set<String> guests, Set<String> nodes) {

@@ -20,8 +20,9 @@ public final class Removal {
      *
      * @param isKnown false if the command is not in the journal, so that data may be left anywhere
      * @param left empty also if the command was refused, if the guest never ran, or if it is not forgotten yet
+     * @param storedAs the storage name of the guest that was forgotten, or whose data was to be deleted; null for neither
      */
-    public record Found(boolean isKnown, Optional<EarlierData> left) {}
+    public record Found(boolean isKnown, Optional<EarlierData> left, String storedAs) {}
 
     private Removal() {}
 
@@ -40,10 +41,15 @@ public final class Removal {
             for (JournalDecision decided : turn.decisions()) {
                 Event event = decided.decision().event();
                 if (event instanceof CommandAnswered answer && answer.commandId().equals(command) && !answer.accepted()) {
-                    return new Found(true, Optional.empty());
+                    return new Found(true, Optional.empty(), null);
+                }
+                if (event instanceof CommandAnswered answer && answer.commandId().equals(command) && isDeletion(turn)) {
+                    return new Found(true, Optional.empty(), turn.before().storage().names().storageName(guest));
                 }
                 if (event instanceof GuestRemoved removed && removed.guest().equals(guest) && asked) {
-                    return new Found(true, Optional.ofNullable(state.guests().get(guest)).flatMap(GuestState::data));
+                    Optional<GuestState> last = Optional.ofNullable(state.guests().get(guest));
+                    return new Found(
+                            true, last.flatMap(GuestState::data), last.map(known -> known.spec().storageName()).orElse(null));
                 }
                 // Its end may be decided in the same turn as its removal.
                 if (event instanceof GuestEvent own && own.guest().equals(guest)) {
@@ -51,6 +57,10 @@ public final class Removal {
                 }
             }
         }
-        return new Found(asked, Optional.empty());
+        return new Found(asked, Optional.empty(), null);
+    }
+
+    private static boolean isDeletion(Past.Turn turn) {
+        return turn.input().body() instanceof OperatorCommand command && command.request() instanceof OperatorCommand.DeleteGuestData;
     }
 }

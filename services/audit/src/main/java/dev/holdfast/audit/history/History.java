@@ -11,6 +11,8 @@ import dev.holdfast.audit.why.IndexedWhy;
 import dev.holdfast.audit.why.Why;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
+import dev.holdfast.core.state.Aliases;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.journal.CheckpointPlan;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -133,7 +135,26 @@ public final class History {
     public Optional<Receipt> receipt(String subject) {
         return answer(
                 indexed -> new IndexedReceipts(indexed.journal(), indexed.index()).find(subject),
-                past -> Receipts.find(Receipts.of(past), subject));
+                past -> {
+                    Receipts receipts = new Receipts();
+                    Aliases aliases = aliasesAfter(past, receipts::take);
+                    return Receipts.find(receipts.all(), subject, aliases);
+                });
+    }
+
+    /** Which guest a name meant, and when. */
+    public Aliases aliases() {
+        return answer(indexed -> indexed.index().aliases(), past -> aliasesAfter(past, _ -> {}));
+    }
+
+    private static Aliases aliasesAfter(Past past, Consumer<Past.Turn> each) {
+        ClusterState state = ClusterState.EMPTY;
+        while (past.hasNext()) {
+            Past.Turn turn = past.next();
+            each.accept(turn);
+            state = turn.after();
+        }
+        return state.storage().names();
     }
 
     /** All of the past that is kept. */

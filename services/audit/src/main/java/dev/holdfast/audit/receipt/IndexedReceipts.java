@@ -11,6 +11,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.journal.CheckpointPlan;
 import java.time.Instant;
@@ -64,11 +65,15 @@ public final class IndexedReceipts {
 
     /** As {@link Receipts#find}. */
     public Optional<Receipt> find(String subject) {
-        Stream<Decision> ofGuest = recoveries(index.kept().reversed(), subject).limit(1);
+        Aliases aliases = index.aliases();
+        Stream<Decision> ofGuest = index.kept().reversed().stream()
+                .filter(each -> each.event() instanceof GuestRecovered over
+                        && aliases.isSame(over.guest(), each.sequence(), subject))
+                .limit(1);
         Stream<Decision> ofNumber = subject.matches("\\d{1,18}") ? mayHold(Long.parseLong(subject)) : Stream.empty();
         Stream<Decision> ends = Stream.concat(ofGuest, ofNumber).distinct();
         return Receipts.find(
-                of(ends.sorted(Comparator.comparing(Decision::sequence)).toList()), subject);
+                of(ends.sorted(Comparator.comparing(Decision::sequence)).toList()), subject, aliases);
     }
 
     private static Stream<Decision> recoveries(List<Decision> decisions, String guest) {

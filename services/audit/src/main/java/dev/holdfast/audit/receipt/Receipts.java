@@ -3,12 +3,14 @@ package dev.holdfast.audit.receipt;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt.Asked;
 import dev.holdfast.audit.receipt.Receipt.Kept;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
@@ -16,6 +18,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
@@ -77,8 +80,13 @@ public final class Receipts {
      * @param subject number of a decision taken for it, or a guest for its newest
      */
     public static Optional<Receipt> find(List<Receipt> all, String subject) {
+        return find(all, subject, Aliases.NONE);
+    }
+
+    /** The same, also among those that the guest got under an earlier name. */
+    public static Optional<Receipt> find(List<Receipt> all, String subject, Aliases aliases) {
         return all.reversed().stream()
-                .filter(receipt -> receipt.guest().equals(subject)
+                .filter(receipt -> aliases.isSame(receipt.guest(), receipt.recovered().decision().sequence(), subject)
                         || subject.matches("\\d{1,18}") && receipt.holds(Long.parseLong(subject)))
                 .findFirst();
     }
@@ -159,7 +167,7 @@ public final class Receipts {
         if (guest.outage() == null || open.containsKey(guest.name())) {
             return;
         }
-        GuestState before = turn.before().guests().get(guest.name());
+        GuestState before = StorageNames.storedAs(turn.before(), guest.spec().storageName());
         Runner from = before == null ? null : runner(before);
         open.put(guest.name(), new OpenOutage(
                 guest.name(), from, from == null ? null : lastBeats.get(life(from)), now(turn),
@@ -236,7 +244,7 @@ public final class Receipts {
                     GuestEvent.AsideDropped _, GuestEvent.SetAside _, GuestEvent.VolumeSetAside _,
                     GuestEvent.ReplicationPaused _, GuestEvent.ReplicationResumed _, NodeEvent.BeatRefused _,
                     NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _ -> false;
-            case BackupEvent _ -> false;
+            case BackupEvent _, GuestEvent.DeleteVolume _, StorageEvent.DeletionAnswered _ -> false;
             case GuestEvent about -> about.guest().equals(guest);
             case NodeEvent about -> ranOn.test(about.node());
             case ClusterEvent.CommandAnswered answer -> answer.target().equals(guest);

@@ -3,6 +3,7 @@ package dev.holdfast.audit.seek;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.state.Aliases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,11 @@ public final class DecisionIndex {
     /** Number of the newest decision; 0 for none. */
     public long last() {
         return all.isEmpty() ? 0 : all.getLast().sequence();
+    }
+
+    /** Which guest a name meant, and when. */
+    public Aliases aliases() {
+        return Aliases.of(all);
     }
 
     /** The decisions that the journal still holds, oldest first. */

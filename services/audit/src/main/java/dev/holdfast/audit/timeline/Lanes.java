@@ -8,6 +8,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.PlainReason;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -122,6 +123,11 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         /** Goes on with the next turn of a past. */
         public void take(Past.Turn turn) {
             now = turn.recordedAt().isAfter(now) ? turn.recordedAt() : now;
+            for (JournalDecision decided : turn.decisions()) {
+                if (decided.decision().event() instanceof StorageEvent.GuestRenamed renamed) {
+                    rename(renamed.from(), renamed.guest(), turn.after());
+                }
+            }
             if (now.isBefore(from)) {
                 begun = from;
                 states(turn.after());
@@ -134,10 +140,30 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             states(turn.after());
         }
 
+        /** Its lane goes on under the new name. So lanes and marks are kept of all guests, and chosen at the end. */
+        private void rename(String before, String name, ClusterState state) {
+            if (guests.containsKey(before)) {
+                guests.put(name, guests.remove(before));
+                open.put("guest/" + name, open.remove("guest/" + before));
+                drawn.remove(before);
+            }
+            if (!state.isNode(before)) {
+                marks.replaceAll(mark -> mark.entity().equals(before)
+                        ? new Mark(mark.at(), mark.sequence(), mark.entry(), name, mark.rule(), mark.summary())
+                        : mark);
+            }
+        }
+
+        private Lanes chosen(Instant end, List<Lane> lanes) {
+            return new Lanes(
+                    begun == null ? now : begun, end, lanes.stream().filter(lane -> wanted.test(lane.name())).toList(),
+                    marks.stream().filter(mark -> wanted.test(mark.entity()) || mark.entity().equals("cluster")).toList());
+        }
+
         private void mark(JournalDecision decided) {
             Event event = decided.decision().event();
             String entity = event.entity();
-            if (isNews(event) && (wanted.test(entity) || entity.equals("cluster"))) {
+            if (isNews(event)) {
                 marks.add(new Mark(
                         now, decided.decision().sequence(), decided.entry(), entity,
                         decided.decision().cause().rule().name(), event.summary()));
@@ -154,7 +180,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
                 drawn.clear();
             }
             for (GuestState guest : state.guests().values()) {
-                if (drawn.put(guest.name(), guest) != guest && wanted.test(guest.name())) {
+                if (drawn.put(guest.name(), guest) != guest) {
                     span(guests, "guest/", guest.name(), kind(state, guest), says(state, guest));
                 }
             }
@@ -189,7 +215,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             List<Lane> lanes = new ArrayList<>();
             nodes.forEach((name, spans) -> lanes.add(new Lane(name, false, with(spans, open.get("node/" + name)))));
             guests.forEach((name, spans) -> lanes.add(new Lane(name, true, with(spans, open.get("guest/" + name)))));
-            return new Lanes(begun == null ? now : begun, now, lanes, List.copyOf(marks));
+            return chosen(now, lanes);
         }
 
         private List<Span> with(List<Span> closed, Span current) {
@@ -219,7 +245,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             List<Lane> lanes = new ArrayList<>();
             nodes.forEach((name, spans) -> lanes.add(lane("node/", name, false, spans)));
             guests.forEach((name, spans) -> lanes.add(lane("guest/", name, true, spans)));
-            return new Lanes(begun == null ? now : begun, now.isAfter(to) ? to : now, lanes, marks);
+            return chosen(now.isAfter(to) ? to : now, lanes);
         }
 
         private Lane lane(String prefix, String name, boolean guest, List<Span> spans) {

@@ -1,6 +1,7 @@
 package dev.holdfast.audit.why;
 
 import dev.holdfast.audit.fold.Past;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.WhyNot;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
@@ -9,9 +10,11 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.LastFailures;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -42,6 +45,7 @@ public final class Why {
     private final LastFailures failures = new LastFailures();
     private final ClusterState state;
     private final Lookup lookup;
+    private final Aliases aliases;
 
     /** Adds to a decision what only the journal says of it. */
     interface Lookup {
@@ -70,6 +74,7 @@ public final class Why {
         this.all = all;
         this.state = state;
         this.lookup = lookup;
+        this.aliases = state.storage().names();
         all.forEach(decision -> failures.see(decision.event()));
     }
 
@@ -170,7 +175,7 @@ public final class Why {
     /** From where it was last well, or from its beginning, to where it is now. */
     private Explanation guest(GuestState guest) {
         List<Decision> about = all.stream()
-                .filter(decision -> isAboutGuest(decision, guest.name()) && !isCopying(decision.event()))
+                .filter(decision -> isAboutGuest(decision, guest.spec().storageName()) && !isCopying(decision.event()))
                 .toList();
         if (about.isEmpty()) {
             return new Explanation(guest.name(), null, List.of(), WhyNot.refusals(state, guest), standing(guest));
@@ -221,14 +226,20 @@ public final class Why {
                 .toList();
     }
 
-    private static boolean isAboutGuest(Decision decision, String name) {
-        return decision.event() instanceof GuestEvent event && event.guest().equals(name);
+    /** Under whichever name the guest had then. */
+    private boolean isAboutGuest(Decision decision, String storageName) {
+        return decision.event() instanceof GuestEvent event && storageName(event.guest(), decision).equals(storageName);
+    }
+
+    private String storageName(String guest, Decision then) {
+        return aliases.storageName(guest, then.sequence());
     }
 
     private static boolean isCopying(Event event) {
         return event instanceof GuestEvent.ReplicateNow || event instanceof GuestEvent.SetAside
                 || event instanceof GuestEvent.DropAside || event instanceof GuestEvent.AsideDropped
-                || event instanceof GuestEvent.HoldReplication || event instanceof BackupEvent;
+                || event instanceof GuestEvent.HoldReplication || event instanceof BackupEvent
+                || event instanceof GuestEvent.DeleteVolume || event instanceof StorageEvent.DeletionAnswered;
     }
 
     private static boolean decides(Event event) {
@@ -262,7 +273,7 @@ public final class Why {
 
     private Explanation explained(String subject, Decision decision, List<Decision> chain) {
         String entity = decision.event().entity();
-        GuestState guest = state.guests().get(entity);
+        GuestState guest = StorageNames.storedAs(state, storageName(entity, decision));
         return explanation(
                 subject, decision, chain, List.of(),
                 guest != null ? standing(guest) : state.nodes().containsKey(entity) ? standing(state.node(entity)) : "");
@@ -318,7 +329,7 @@ public final class Why {
         List<Decision> chain = new ArrayList<>();
         for (Decision decision : all) {
             Event event = decision.event();
-            if (decision.sequence() > from.sequence() && isAboutGuest(decision, guest) && !isCopying(event)) {
+            if (decision.sequence() > from.sequence() && isAboutGuest(decision, storageName(guest, from)) && !isCopying(event)) {
                 chain.add(decision);
                 if (event instanceof GuestEvent.GuestRecovered || event instanceof GuestEvent.GuestErrored) {
                     break;

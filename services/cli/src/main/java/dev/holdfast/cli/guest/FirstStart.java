@@ -3,6 +3,7 @@ package dev.holdfast.cli.guest;
 import dev.holdfast.cli.imports.TargetNode;
 import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cluster.config.Reach;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
@@ -57,7 +58,17 @@ public final class FirstStart {
             throw Failure.failed("the guest must start on node %s, which is not running. Start it, or choose another with --node"
                     .formatted(node.name()));
         }
+        if (!state.guests().containsKey(guest)) {
+            requireFound(state, guest, guest);
+        }
         return isDeclared(guest, state.guests());
+    }
+
+    /** @throws Failure if a new guest would begin empty although data waits for it under that storage name */
+    static void requireFound(ClusterState state, String guest, String storageName) {
+        StorageNames.whyNotFound(state, guest, storageName).ifPresent(why -> {
+            throw Failure.failed(why);
+        });
     }
 
     boolean isDeclared(String guest, Map<String, GuestState> guests) {
@@ -83,7 +94,9 @@ public final class FirstStart {
      * @throws Failure if it does not start; it stays declared, and says how to go on
      */
     public String run(GuestSpec wanted) {
-        Map<String, GuestState> guests = guests();
+        ClusterState state = GuestAdd.state(access);
+        requireFound(state, wanted.name(), wanted.storageName());
+        Map<String, GuestState> guests = state.guests();
         GuestSpec addressed = new GuestAddresses(reach, guests.values()).addressed(wanted);
         declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
         if (wanted.requestedState() != RequestedState.STARTED) {

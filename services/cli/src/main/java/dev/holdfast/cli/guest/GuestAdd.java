@@ -4,9 +4,11 @@ import dev.holdfast.cli.imports.TargetNode;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.decide.GuestLinks;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.node.staging.StagedVolume;
 import dev.holdfast.recovery.spec.GuestSpecFile;
@@ -67,7 +69,8 @@ final class GuestAdd extends Verb {
             return ExitCode.OK;
         }
         try (ClusterAccess access = access()) {
-            Map<String, GuestState> guests = guests(access);
+            ClusterState state = state(access);
+            Map<String, GuestState> guests = state.guests();
             if (guests.containsKey(spec.name()) && !replace) {
                 throw Failure.failed("guest " + spec.name() + " already exists. Change it with 'guest set', or add --replace to use this "
                         + "file");
@@ -80,9 +83,15 @@ final class GuestAdd extends Verb {
             warnOfNetwork(addressed, access);
             GuestState known = guests.get(spec.name());
             if (known != null) {
-                return Change.show(screen(), change.operator(access).declare(addressed), NextStart.of(known, addressed));
+                return new SpecChange(known, addressed, config(), data(), screen()).declare(access, change);
             }
-            Optional<EarlierData> left = fresh || isImported(addressed) ? Optional.empty() : LeftData.of(spec.name(), access, this::journal);
+            boolean isImported = isImported(addressed);
+            if (isImported) {
+                FirstStart.requireFound(state, spec.name(), spec.storageName());
+            }
+            boolean isOther = spec.storedAs() != null && !StorageNames.of(state, spec.name()).equals(Optional.of(spec.storedAs()));
+            Optional<EarlierData> left =
+                    fresh || isImported || isOther ? Optional.empty() : LeftData.of(spec.name(), state, access, this::journal);
             sayLimits(addressed, left.map(EarlierData::node).or(() -> addressed.nodes().allowed().stream().findFirst()).orElse(null));
             Operator.Answer answer = change.operator(access).declare(addressed, left.orElse(null));
             return Change.show(screen(), left.filter(data -> answer.accepted()).map(data -> goingOn(answer, data)).orElse(answer));
@@ -130,7 +139,7 @@ final class GuestAdd extends Verb {
         List<String> nodes = spec.nodes().allowed();
         try {
             return nodes.size() == 1
-                    && TargetNode.find(data(), nodes.getFirst()).staged(spec.name()).stage() != StagedVolume.Stage.NOTHING;
+                    && TargetNode.find(data(), nodes.getFirst()).staged(spec.storageName()).stage() != StagedVolume.Stage.NOTHING;
         } catch (Failure | IOException notOfThisHost) {
             return false;
         }
@@ -138,13 +147,13 @@ final class GuestAdd extends Verb {
 
     private List<String> commandUntilNow(String guest) {
         try (ClusterAccess access = access()) {
-            GuestState known = guests(access).get(guest);
+            GuestState known = state(access).guests().get(guest);
             return known == null ? List.of() : known.spec().command();
         }
     }
 
-    private static Map<String, GuestState> guests(ClusterAccess access) {
-        return new StateReader(access).read().map(PresentState::state).map(state -> state.guests()).orElse(Map.of());
+    static ClusterState state(ClusterAccess access) {
+        return new StateReader(access).read().map(PresentState::state).orElse(ClusterState.EMPTY);
     }
 
     private static Operator.Answer goingOn(Operator.Answer answer, EarlierData data) {

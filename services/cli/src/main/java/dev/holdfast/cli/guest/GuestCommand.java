@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             GuestAdd.class,
             GuestImport.class,
             GuestSet.class,
+            GuestRename.class,
             GuestRemove.class,
             GuestStart.class,
             GuestStop.class,

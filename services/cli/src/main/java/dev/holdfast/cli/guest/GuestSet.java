@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./holdfast guest set shop-db replication.interval=5s maxDataLoss=10s",
             "  ./holdfast guest set shop-db nodes.preferred=[a,b] environment.TZ=",
+            "  ./holdfast guest set erp machine.disks.0.size=80GiB",
         })
 final class GuestSet extends Verb {
 
@@ -47,7 +48,7 @@ final class GuestSet extends Verb {
             assignments.forEach(edit::set);
             GuestSpec changed = SpecText.unmasked(edit.done(), known);
             GuestSpec addressed = new GuestAddresses(config().reach(), List.of(known)).addressed(changed);
-            return Change.show(screen(), change.operator(access).declare(addressed), NextStart.of(known, addressed));
+            return new SpecChange(known, addressed, config(), data(), screen()).declare(access, change);
         }
     }
 }

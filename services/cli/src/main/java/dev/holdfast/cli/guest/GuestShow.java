@@ -60,6 +60,9 @@ final class GuestShow extends Verb {
         List<String> lines = new ArrayList<>();
         OverviewReader.readCopies(access).recoveryPoint(known).ifPresent(age ->
                 lines.add("RPO now: the newest replica on another node is " + Span.of(age) + " old"));
+        if (known.spec().storedAs() != null) {
+            lines.add("Its volumes and backups are kept under the name " + known.spec().storedAs());
+        }
         if (known.replication().isPaused()) {
             lines.add("WARNING: " + CopyLines.paused(known.replication().hold()) + ", the RPO grows");
         }

@@ -2,8 +2,10 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.fold.Removal;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
@@ -24,7 +26,12 @@ import java.util.function.Supplier;
 final class LeftData {
 
     /** When somebody asked for a removal. */
-    record Asked(String command, Instant at) {}
+    record Asked(String command, Instant at, boolean deletes) {
+
+        Asked(String command, Instant at) {
+            this(command, at, false);
+        }
+    }
 
     private LeftData() {}
 
@@ -32,27 +39,28 @@ final class LeftData {
      * What the last guest of that name left.
      *
      * @param journal opened only if a guest of that name was ever removed
-     * @return empty if there was none that ran
+     * @return empty if there was none that ran, or its data was deleted or has gone on under another name
      * @throws Failure if the journal cannot be read, or does not reach back to the removal
      */
-    static Optional<EarlierData> of(String guest, ClusterAccess access, Supplier<JournalSource> journal) {
-        List<Asked> removals = removals(guest, access);
+    static Optional<EarlierData> of(String guest, ClusterState state, ClusterAccess access, Supplier<JournalSource> journal) {
+        Optional<String> storageName = StorageNames.of(state, guest);
+        List<Asked> removals = storageName.isEmpty() ? List.of() : removals(guest, access);
         if (removals.isEmpty()) {
             return Optional.empty();
         }
         try (JournalSource source = journal.get()) {
-            return of(guest, removals, source::past);
+            return of(guest, storageName.get(), removals, source::past);
         } catch (Past.BrokenJournal broken) {
             throw unknown(guest, broken.getMessage());
         }
     }
 
     /** @param journal from a time on, or from as early as it is kept */
-    static Optional<EarlierData> of(String guest, List<Asked> removals, Function<Instant, Past> journal) {
+    static Optional<EarlierData> of(String guest, String storageName, List<Asked> removals, Function<Instant, Past> journal) {
         boolean allKnown = true;
         for (Asked asked : removals.reversed()) {
             Removal.Found found = Removal.find(journal.apply(asked.at()), asked.command(), guest);
-            if (found.left().isPresent()) {
+            if (storageName.equals(found.storedAs()) && (asked.deletes() || found.left().isPresent())) {
                 return found.left();
             }
             allKnown &= found.isKnown();
@@ -74,9 +82,11 @@ final class LeftData {
             commands.readToEnd(received -> {
                 if (received instanceof Received.Message message
                         && message.body() instanceof OperatorCommand command
-                        && command.request() instanceof OperatorCommand.RemoveGuest remove
-                        && remove.guest().equals(guest)) {
-                    removals.add(new Asked(command.id(), message.origin().recordedAt()));
+                        && command.request().target().equals(guest)) {
+                    boolean deletes = command.request() instanceof OperatorCommand.DeleteGuestData;
+                    if (deletes || command.request() instanceof OperatorCommand.RemoveGuest) {
+                        removals.add(new Asked(command.id(), message.origin().recordedAt(), deletes));
+                    }
                 }
             });
         }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -21,10 +22,12 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 public final class SpecEdit {
 
     private static final Set<String> NOTHING = Set.of("", "~", "null");
+    private static final Set<String> OF_HOOK = Set.of("replication.hookTimeout", "replication.onHookFailure");
 
     private final Map<String, Object> fields;
     private final String guest;
     private final List<String> command;
+    private final Set<String> ofHook = new TreeSet<>();
 
     public SpecEdit(GuestSpec spec) {
         this.fields = GuestSpecText.fields(spec);
@@ -46,14 +49,20 @@ public final class SpecEdit {
         if (equals < 1) {
             throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example replication.interval=5s");
         }
-        List<String> path = List.of(assignment.substring(0, equals).split("\\.", assignment.startsWith("backup.keep.") ? 3 : 2));
+        List<String> path = List.of(assignment.substring(0, equals).split("\\.", assignment.startsWith("environment.") ? 2 : 4));
         if (path.equals(List.of("name"))) {
-            throw Failure.badInput("name cannot be changed: remove the guest and add it under its new name");
+            throw Failure.badInput("name is changed with 'guest rename " + guest + " NEW'");
+        }
+        if (path.equals(List.of("storedAs"))) {
+            throw Failure.badInput("storedAs is set by the cluster, and cannot be changed");
         }
         if (path.equals(List.of("requestedState"))) {
             throw Failure.badInput("requestedState is set with 'guest start', 'stop', 'disable' and 'ignore'");
         }
         String text = assignment.substring(equals + 1);
+        if (OF_HOOK.contains(assignment.substring(0, equals)) && !NOTHING.contains(text)) {
+            ofHook.add(path.getLast());
+        }
         boolean isVariable = path.size() == 2 && path.getFirst().equals("environment") && !text.isEmpty();
         put(path, isVariable && !QUOTED.matcher(text).matches() ? text : value(assignment, text));
         return this;
@@ -65,13 +74,23 @@ public final class SpecEdit {
      * @throws Failure with every rule that it breaks
      */
     public GuestSpec done() {
-        return SpecText.accepted(GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command));
+        GuestSpec spec = SpecText.accepted(GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command));
+        for (String field : ofHook) {
+            if (!((Map<?, ?>) GuestSpecText.fields(spec).get("replication")).containsKey(field)) {
+                throw Failure.badInput("replication." + field + " has no effect without a hook. Set replication.freeze with it");
+            }
+        }
+        return spec;
     }
 
     private void put(List<String> path, Object value) {
         Map<String, Object> section = fields;
-        for (String name : path.subList(0, path.size() - 1)) {
-            section = sectionNamed(section, name);
+        for (int at = 0; at < path.size() - 1; at++) {
+            if (section.get(path.get(at)) instanceof List<?> list && at + 2 < path.size()) {
+                section = item(path.get(at), list, path.get(++at));
+            } else {
+                section = sectionNamed(section, path.get(at));
+            }
         }
         if (value == null) {
             section.remove(path.getLast());
@@ -80,8 +99,18 @@ public final class SpecEdit {
         }
     }
 
+    private static Map<String, Object> item(String name, List<?> list, String number) {
+        if (!number.matches("[0-9]{1,2}") || Integer.parseInt(number) >= list.size()) {
+            throw Failure.badInput(name + " has no entry '" + number + "'. It has " + list.size() + ", counted from 0");
+        }
+        return asSection(name, list.get(Integer.parseInt(number)));
+    }
+
     private static Map<String, Object> sectionNamed(Map<String, Object> outer, String name) {
-        Object section = outer.computeIfAbsent(name, any -> new LinkedHashMap<String, Object>());
+        return asSection(name, outer.computeIfAbsent(name, any -> new LinkedHashMap<String, Object>()));
+    }
+
+    private static Map<String, Object> asSection(String name, Object section) {
         if (!(section instanceof Map<?, ?>)) {
             throw Failure.badInput(name + " has no nested fields. Set it with " + name + "=VALUE");
         }

@@ -3,6 +3,8 @@ package dev.holdfast.cli.status;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.overview.EventFilter;
@@ -12,7 +14,10 @@ import dev.holdfast.view.read.Occurrence;
 import dev.holdfast.view.read.Timeline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -57,11 +62,16 @@ public final class EventsCommand extends Verb implements TopCommand {
             throw Failure.badInput("--last " + last + ": must be 0 or more");
         }
         Instant from = since == null ? Instant.MIN : Since.parse("--since", since, Instant.now());
-        EventFilter filter = new EventFilter(guest, node, from);
         try (ClusterAccess access = access();
                 Timeline timeline = follow ? Timeline.following(access, Long.MAX_VALUE) : Timeline.fromLast(access, Long.MAX_VALUE)) {
             EventPrinter printer = new EventPrinter(screen());
-            List<Occurrence> past = timeline.readToEnd().stream().filter(filter).toList();
+            List<Occurrence> read = timeline.readToEnd();
+            Aliases aliases = Aliases.of(read.stream()
+                    .flatMap(each -> each instanceof Occurrence.Decided decided ? Stream.of(decided.decision()) : Stream.empty())
+                    .sorted(Comparator.comparingLong(Decision::sequence))
+                    .toList());
+            Predicate<Occurrence> filter = new EventFilter(guest, node, from).acrossRenames(aliases, read);
+            List<Occurrence> past = read.stream().filter(filter).toList();
             past.subList(Math.max(0, past.size() - limit()), past.size()).forEach(printer::print);
             while (follow) {
                 timeline.poll(POLL).stream().filter(filter).forEach(printer::print);

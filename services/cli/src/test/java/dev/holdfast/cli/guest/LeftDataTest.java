@@ -65,6 +65,6 @@ class LeftDataTest {
     }
 
     private static Optional<EarlierData> left(int keptFrom, LeftData.Asked... removals) {
-        return LeftData.of("db", List.of(removals), _ -> new Past(CODECS, JOURNAL.listIterator(keptFrom)));
+        return LeftData.of("db", "db", List.of(removals), _ -> new Past(CODECS, JOURNAL.listIterator(keptFrom)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.console.history;
 
+import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.security.Secrets;
@@ -11,6 +12,7 @@ import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.GrowingJournal;
 import dev.holdfast.view.journal.JournalSource;
@@ -226,12 +228,13 @@ public final class JournalPast implements Past, AutoCloseable {
 
     /** The newest outages with a number between the two, newest first. */
     static List<Row> outages(JournalSource source, String guest, long after, long before, int most) {
-        return source
-                .history(note -> {})
+        History history = source.history(note -> {});
+        Aliases aliases = guest == null ? Aliases.NONE : history.aliases();
+        return history
                 .receipts(
                         end -> end.sequence() > after
                                 && end.sequence() < before
-                                && (guest == null || end.event().entity().equals(guest)),
+                                && (guest == null || aliases.isSame(end.event().entity(), end.sequence(), guest)),
                         most)
                 .reversed()
                 .stream()

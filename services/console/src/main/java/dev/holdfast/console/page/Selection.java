@@ -67,7 +67,9 @@ record Selection(Address address, Situation situation) {
                 : situation.state().guests().containsKey(search) ? search : null;
         String node =
                 address.path().equals("/node") ? address.name() : searchedNode().orElse(null);
-        Predicate<Occurrence> wanted = new EventFilter(guest, node, Instant.MIN);
+        Predicate<Occurrence> wanted = new EventFilter(guest, node, Instant.MIN)
+                .acrossRenames(
+                        situation.state().storage().names(), situation.reading().events());
         if (guest == null && node == null && !search.isEmpty()) {
             // A search in the text as it is stored would tell a secret letter by letter.
             wanted = event ->

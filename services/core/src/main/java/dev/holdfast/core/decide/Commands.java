@@ -40,6 +40,9 @@ final class Commands {
                 onNode(turn, command, request.node(), (t, node) -> FenceCommands.answer(t, node, command));
             case OperatorCommand.TestWatchdog test ->
                 onNode(turn, command, test.node(), (t, node) -> WatchdogRules.answer(t, node, command));
+            case OperatorCommand.RenameGuest rename ->
+                onGuest(turn, command, rename.guest(), (t, guest) -> Renames.answer(t, guest, rename));
+            case OperatorCommand.DeleteGuestData delete -> answer(turn, command, Deletions.answer(turn, delete.guest()));
             case OperatorCommand.DeclareGuest declare -> { }
             case OperatorCommand.ConfirmOff confirmed -> { }
             case OperatorCommand.DrainNode drain -> onNode(turn, command, drain.node(), NodeCommands::drain);

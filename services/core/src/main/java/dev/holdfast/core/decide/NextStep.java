@@ -67,6 +67,9 @@ final class NextStep {
         if (!guest.runners().isEmpty()) {
             return "it may still run on " + guest.runners().stream().map(Runner::toString).toList();
         }
+        if (state.storage().renames().containsKey(guest.name())) {
+            return "it is being renamed";
+        }
         return guest.attempts().since().hasPassed(guest.attempts().backOff(), state.nodes())
                 ? null
                 : "failure " + guest.attempts().failures() + ", next attempt after "

@@ -42,9 +42,11 @@ final class Placement implements Stage {
             default -> { }
         }
         BackupRules.afterInput(turn);
+        Renames.run(turn);
         for (String guest : Agenda.of(turn.state())) {
             settle(turn, guest);
         }
+        Deletions.run(turn);
         Duration before = turn.state().clock().now();
         Alerting.run(turn);
         BackupRules.run(turn, before);
@@ -97,7 +99,7 @@ final class Placement implements Stage {
         if (refusal == null) {
             GuestState known = turn.state().guests().get(name);
             BackupRules.beforeDeclaring(turn, known, change.spec());
-            turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(name, change.spec()));
+            turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(name, StorageNames.given(turn.state(), change.spec())));
             if (known == null) {
                 takeOverData(turn, change);
                 Runners.findAll(turn, name);
@@ -116,7 +118,7 @@ final class Placement implements Stage {
      */
     private static void takeOverData(Turn turn, GuestSpecChange change) {
         EarlierData data = change.earlier();
-        if (data == null) {
+        if (data == null || StorageNames.isNew(turn.state(), change.spec().name())) {
             return;
         }
         boolean isGone = !turn.state().isNode(data.node())
@@ -139,6 +141,14 @@ final class Placement implements Stage {
         String ofTargets = TargetsRule.refusalOf(turn.state(), change);
         if (ofTargets != null) {
             return ofTargets;
+        }
+        String ofStorage = StorageNames.refusalOf(turn.state(), change.spec());
+        if (ofStorage != null) {
+            return ofStorage;
+        }
+        String ofDisks = DiskSizeRule.refusalOf(turn.state().guests().get(change.spec().name()), change.spec());
+        if (ofDisks != null) {
+            return ofDisks;
         }
         if (change.earlier() != null && change.earlier().epoch() > turn.state().epochs()) {
             return "the data it is to go on with is of epoch " + change.earlier().epoch() + "; the newest epoch is "

@@ -6,6 +6,7 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
+import dev.holdfast.core.state.StorageFold;
 import dev.holdfast.core.volume.FoundBranch;
 
 /** What replication reported. A promotion counts only for the outstanding (guest, epoch, incarnation): R11. */
@@ -14,7 +15,11 @@ final class ReplicaReports {
     private ReplicaReports() {}
 
     static void take(Turn turn, ReplicaReport report) {
-        GuestState guest = turn.state().guests().get(report.guest());
+        if (report instanceof ReplicaReport.DeletionReport deletion) {
+            Deletions.take(turn, deletion);
+            return;
+        }
+        GuestState guest = StorageNames.guestOf(turn.state(), report);
         // What a machine said that was replaced since is not there any more.
         boolean isGone = turn.state().node(report.node()).isOfMachineBefore(report.incarnation());
         if (guest == null || isGone) {
@@ -34,6 +39,8 @@ final class ReplicaReports {
             case ReplicaReport.DropAsideFailed failed -> { }
             case ReplicaReport.SnapshotDropped dropped -> { }
             case ReplicaReport.TransferUnderWay underWay -> { }
+            case ReplicaReport.DeletionReport deletion -> { }
+            case ReplicaReport.DiskSizes sizes -> turn.observe(state -> StorageFold.measured(state, sizes));
         }
     }
 

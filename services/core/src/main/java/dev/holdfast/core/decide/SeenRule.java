@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * AcceptLoss                           the guest was started since, or the snapshot is another, or the loss larger
  * ClearGuest                           the guest was started since
  * switchover, drill, stop, disable     the guest is on another node
+ * DeleteGuestData                      there was no such guest, and now there is
  * </pre>
  */
 public final class SeenRule {
@@ -133,6 +134,7 @@ public final class SeenRule {
         return switch (request) {
             case OperatorCommand.AcceptLoss _ -> started != null ? started : ofLoss(state, name, before, now);
             case OperatorCommand.ClearGuest _ -> started;
+            case OperatorCommand.DeleteGuestData _ -> seen == null ? name + " was added since you looked" : null;
             case OperatorCommand.Switchover _,
                     OperatorCommand.DrillGuest _,
                     OperatorCommand.RequestStop _,

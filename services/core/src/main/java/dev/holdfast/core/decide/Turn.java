@@ -63,7 +63,8 @@ public final class Turn {
         decide(rule, List.of(), event);
     }
 
-    void decide(Rule rule, List<Evidence> evidence, Event event) {
+    void decide(Rule rule, List<Evidence> evidence, Event decided) {
+        Event event = StorageNames.withVolume(state, decided);
         state = Fold.apply(state.withDecision(), event);
         decisions.add(new Decision(state.decisions(), new Cause(rule, input.at(), state.logOffset(), evidence), event));
     }

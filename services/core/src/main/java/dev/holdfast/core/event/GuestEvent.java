@@ -19,7 +19,8 @@ public sealed interface GuestEvent extends Event
                 GuestEvent.FinalSnapshotKnown, GuestEvent.PromotionCompleted, GuestEvent.AttemptVoid, GuestEvent.StartConfirmed,
                 GuestEvent.RunnerDischarged, GuestEvent.RunnerFound, GuestEvent.GuestAnswering, GuestEvent.GuestUnanswering,
                 GuestEvent.GuestRecovered, GuestEvent.GuestErrored, GuestEvent.ErrorCleared, GuestEvent.LossAccepted,
-                GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent, SupervisionEvent {
+                GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent, SupervisionEvent,
+                StorageEvent {
 
     String guest();
 
@@ -46,6 +47,18 @@ public sealed interface GuestEvent extends Event
 
     /** An order to replication, on {@code replica.commands}. */
     sealed interface ReplicaCommand extends GuestOrder {}
+
+    /** An order that touches the volume, and so has to name it. */
+    sealed interface VolumeOrder extends ReplicaCommand {
+
+        /** Null for the guest's name. */
+        String storedAs();
+
+        /** See {@link GuestSpec#storageName}. */
+        default String storageName() {
+            return storedAs() == null ? guest() : storedAs();
+        }
+    }
 
     /** Declared, or its specification changed. */
     record GuestDeclared(String guest, GuestSpec spec) implements GuestEvent {
@@ -134,8 +147,14 @@ public sealed interface GuestEvent extends Event
      * @param dataLoss what is lost by it: the owner's last beat minus the snapshot; zero for none, null if unknown
      */
     record PromoteReplica(
-            String guest, long epoch, String node, Incarnation incarnation, Snapshot minimum, Duration dataLoss)
-            implements ReplicaCommand {
+            String guest, long epoch, String node, Incarnation incarnation, Snapshot minimum, Duration dataLoss, String storedAs)
+            implements VolumeOrder {
+
+        public PromoteReplica(
+                String guest, long epoch, String node, Incarnation incarnation, Snapshot minimum, Duration dataLoss) {
+            this(guest, epoch, node, incarnation, minimum, dataLoss, null);
+        }
+
         @Override
         public String summary() {
             return guest + ": promote replica on " + node + " under epoch " + epoch + ", at least " + minimum;
@@ -145,8 +164,14 @@ public sealed interface GuestEvent extends Event
     /** Send the last increment of the stopped volume from its owner to the target. */
     record ReplicateFinal(
             String guest, long epoch, String node, Incarnation incarnation, String target,
-            Incarnation targetIncarnation)
-            implements ReplicaCommand {
+            Incarnation targetIncarnation, String storedAs)
+            implements VolumeOrder {
+
+        public ReplicateFinal(
+                String guest, long epoch, String node, Incarnation incarnation, String target, Incarnation targetIncarnation) {
+            this(guest, epoch, node, incarnation, target, targetIncarnation, null);
+        }
+
         @Override
         public String summary() {
             return guest + ": send the final snapshot from " + node + " to " + target;
@@ -160,8 +185,14 @@ public sealed interface GuestEvent extends Event
      * @param promoted id of the snapshot that was promoted elsewhere last: what the volume holds beyond it has
      *     diverged; null if none ever was
      */
-    record SetAside(String guest, long epoch, String node, Incarnation incarnation, String promoted)
-            implements ReplicaCommand {
+    record SetAside(String guest, long epoch, String node, Incarnation incarnation, String promoted, String storedAs)
+            implements VolumeOrder {
+
+        public SetAside(
+                String guest, long epoch, String node, Incarnation incarnation, String promoted) {
+            this(guest, epoch, node, incarnation, promoted, null);
+        }
+
         @Override
         public String summary() {
             return guest + ": set aside the volume on " + node + ", superseded by epoch " + epoch;
@@ -200,11 +231,26 @@ public sealed interface GuestEvent extends Event
      * @param epoch the epoch that superseded it
      * @param why who wants it gone, for people
      */
-    record DropAside(String guest, long epoch, String node, Incarnation incarnation, String aside, String why)
-            implements ReplicaCommand {
+    record DropAside(String guest, long epoch, String node, Incarnation incarnation, String aside, String why, String storedAs)
+            implements VolumeOrder {
+
+        public DropAside(
+                String guest, long epoch, String node, Incarnation incarnation, String aside, String why) {
+            this(guest, epoch, node, incarnation, aside, why, null);
+        }
+
         @Override
         public String summary() {
             return guest + ": delete divergent branch " + aside + " on " + node + ": " + why;
+        }
+    }
+
+    /** Delete all that is kept of a removed guest. The order has an epoch of its own. */
+    record DeleteVolume(String guest, long epoch, String node, Incarnation incarnation, String storedAs)
+            implements VolumeOrder {
+        @Override
+        public String summary() {
+            return guest + ": delete its data on " + node;
         }
     }
 

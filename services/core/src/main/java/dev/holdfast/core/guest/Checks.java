@@ -12,6 +12,12 @@ final class Checks {
 
     private final List<Violation> found = new ArrayList<>();
 
+    /** Null, a guest's name, or one with a dot and a number behind it. */
+    Checks storageName(String field, String value) {
+        return that(value == null || NAME.matcher(value.replaceFirst("\\.[0-9]{1,19}$", "")).matches(), field, value,
+                "must be left out, or be as 'guest show' prints it");
+    }
+
     /** A name of ours: it becomes a Kafka key, a folder and part of a host name, so it stays within all three. */
     Checks name(String field, String value) {
         return that(value != null && NAME.matcher(value).matches(), field, value,

@@ -36,12 +36,13 @@ import java.util.TreeMap;
  * @param limits         what its processes may take of the machine; {@code null} means whatever there is
  * @param machine        the virtual machine that it is; {@code null} means that it is a command
  * @param backup         where and how often it is backed up; {@code null} means never
+ * @param storedAs       see {@link #storageName}; {@code null} means its name. The cluster sets it
  */
 public record GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
                         String address, int port, ProbeSpec probe, RestartPolicy restart,
                         ReplicationPolicy replication, Duration maxDataLoss, RequestedState requestedState,
                         NodeRules nodes, Duration stopGrace, DrillPolicy drill, GuestNetwork network,
-                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup) {
+                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup, String storedAs) {
 
     /** Stop grace of a spec that names none. */
     public static final Duration DEFAULT_STOP_GRACE = Duration.ofSeconds(10);
@@ -78,7 +79,9 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
         checks.given("requestedState", requestedState).given("nodes", nodes)
                 .between("stopGrace", stopGrace, Duration.ZERO, LONGEST_STOP_GRACE)
                 .given("drill", drill)
+                .storageName("storedAs", storedAs)
                 .refuseIfAny();
+        storedAs = name.equals(storedAs) ? null : storedAs;
         command = List.copyOf(command);
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
     }
@@ -91,6 +94,16 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
                 requestedState, nodes, stopGrace, DrillPolicy.SWITCHOVER, null, null, null, null);
     }
 
+    /** One whose data is kept under its name. */
+    public GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
+                     String address, int port, ProbeSpec probe, RestartPolicy restart, ReplicationPolicy replication,
+                     Duration maxDataLoss, RequestedState requestedState, NodeRules nodes, Duration stopGrace,
+                     DrillPolicy drill, GuestNetwork network, RunAs runAs, ResourceLimits limits, MachineSpec machine,
+                     BackupPolicy backup) {
+        this(name, command, environment, volume, address, port, probe, restart, replication, maxDataLoss,
+                requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, null);
+    }
+
     /** One without backups. */
     public GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
                      String address, int port, ProbeSpec probe, RestartPolicy restart, ReplicationPolicy replication,
@@ -100,46 +113,58 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
                 requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, null);
     }
 
+    /** The name of its volumes and of its repository of backups, from which its MAC addresses follow. A rename keeps it. */
+    public String storageName() {
+        return storedAs == null ? name : storedAs;
+    }
+
+    /** The same guest under that name, with its data under that storage name. */
+    public GuestSpec named(String newName, String storageName) {
+        return new GuestSpec(newName, command, environment, volume, address, port, probe, restart, replication,
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storageName);
+    }
+
     /** The same guest with other backups; {@code null} for none. */
     public GuestSpec backedUp(BackupPolicy policy) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, policy);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, policy, storedAs);
     }
 
     /** The same guest with another requested state. */
     public GuestSpec requested(RequestedState state) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, state, nodes, stopGrace, drill, network, runAs, limits, machine, backup);
+                maxDataLoss, state, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storedAs);
     }
 
     /** The same guest at another address, for example the one the cluster assigned. */
     public GuestSpec at(String newAddress) {
         return new GuestSpec(name, command, environment, volume, newAddress, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storedAs);
     }
 
     /** The same guest with which other things may be rehearsed. */
     public GuestSpec rehearsed(DrillPolicy policy) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, policy, network, runAs, limits, machine, backup);
+                maxDataLoss, requestedState, nodes, stopGrace, policy, network, runAs, limits, machine, backup, storedAs);
     }
 
     /** The same guest, asked in another way whether it answers. */
     public GuestSpec probed(ProbeSpec other) {
         return new GuestSpec(name, command, environment, volume, address, port, other, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storedAs);
     }
 
     /** The same guest whose address the machine that runs it adds there. */
     public GuestSpec on(GuestNetwork addedTo) {
         return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, addedTo, runAs, limits, machine, backup);
+                maxDataLoss, requestedState, nodes, stopGrace, drill, addedTo, runAs, limits, machine, backup, storedAs);
     }
 
     /** The same guest with another account, limits, or machine; each may be {@code null}. */
     public GuestSpec running(RunAs account, ResourceLimits within, MachineSpec asMachine) {
         return new GuestSpec(name, asMachine == null ? command : List.of(), environment, volume, address, port, probe, restart,
-                replication, maxDataLoss, requestedState, nodes, stopGrace, drill, network, account, within, asMachine, backup);
+                replication, maxDataLoss, requestedState, nodes, stopGrace, drill, network, account, within, asMachine, backup,
+                storedAs);
     }
 
     /** Whether the guest may be placed on the node: it is allowed there, and its volume is sent there. */

@@ -61,7 +61,7 @@ public final class MaskedSpec {
                 spec.name(), changed("command", spec.command(), change), environment, spec.volume(), spec.address(), spec.port(),
                 changed(spec.probe(), change), spec.restart(), changed(spec.replication(), change), spec.maxDataLoss(),
                 spec.requestedState(), spec.nodes(), spec.stopGrace(), spec.drill(), spec.network(), spec.runAs(), spec.limits(),
-                spec.machine(), spec.backup());
+                spec.machine(), spec.backup(), spec.storedAs());
     }
 
     private static ProbeSpec changed(ProbeSpec probe, BinaryOperator<String> change) {

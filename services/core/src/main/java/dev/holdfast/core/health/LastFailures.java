@@ -4,9 +4,11 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.health.HealthFacts.Failure;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Why each guest failed last, in the words of its node; forgotten once it answers. */
@@ -27,6 +29,10 @@ public final class LastFailures {
             case GuestEvent.GuestAnswering answers -> byGuest.remove(answers.guest());
             case GuestEvent.GuestUnanswering silent -> byGuest.put(
                     silent.guest(), new Failed(silent.epoch(), new Failure(silent.node(), silent.detail(), true)));
+            case StorageEvent.GuestRenamed renamed -> {
+                Optional.ofNullable(byGuest.remove(renamed.from())).ifPresent(failed -> byGuest.put(renamed.guest(), failed));
+                started.remove(renamed.from());
+            }
             case GuestEvent.GuestRemoved removed -> {
                 byGuest.remove(removed.guest());
                 started.remove(removed.guest());

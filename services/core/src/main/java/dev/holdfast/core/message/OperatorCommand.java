@@ -179,6 +179,27 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     /** The guest's probe counts again. */
     public record EndGuestMaintenance(String guest) implements GuestMaintenanceRequest {}
 
+    /** What is asked about the name or the data of a guest. */
+    public sealed interface StorageRequest extends Request {
+
+        String guest();
+
+        @Override
+        default String target() {
+            return guest();
+        }
+    }
+
+    /**
+     * Gives the guest another name.
+     *
+     * @param restart true to stop it for that, and start it again
+     */
+    public record RenameGuest(String guest, String to, boolean restart) implements StorageRequest {}
+
+    /** Removes the guest, if it is there, and has every node delete its data. Backups stay. */
+    public record DeleteGuestData(String guest) implements StorageRequest {}
+
     /** What is asked about a guest's backups. It changes nothing of what runs where. */
     public sealed interface BackupCommand extends Request {
 

@@ -2,6 +2,9 @@ package dev.holdfast.core.message;
 
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What replication reports of a guest's volume on its node, on {@code replica.reports} under the guest's name. */
 public sealed interface ReplicaReport extends Message {
@@ -183,6 +186,38 @@ public sealed interface ReplicaReport extends Message {
         @Override
         public String summary() {
             return guest + " on " + node + ": divergent branch " + aside + " deleted";
+        }
+    }
+
+    /**
+     * What became of a DeleteVolume.
+     *
+     * @param found whether the node had anything of the guest
+     * @param failure null if it is deleted
+     */
+    record DeletionReport(String guest, String node, Incarnation incarnation, long epoch, boolean found, String failure)
+            implements ReplicaReport {
+        @Override
+        public String summary() {
+            return guest + " on " + node + (failure == null ? ": data deleted" : ": data not deleted: " + failure);
+        }
+    }
+
+    /**
+     * How large the disks of a running machine are.
+     *
+     * @param sizes bytes by file
+     */
+    record DiskSizes(String guest, String node, Incarnation incarnation, long epoch, Map<String, Long> sizes)
+            implements ReplicaReport {
+
+        public DiskSizes {
+            sizes = Collections.unmodifiableMap(new TreeMap<>(sizes));
+        }
+
+        @Override
+        public String summary() {
+            return guest + " on " + node + ": bytes of its disks " + sizes;
         }
     }
 

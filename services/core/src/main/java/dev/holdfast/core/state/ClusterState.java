@@ -21,6 +21,7 @@ import java.util.Map;
  * @param answered ids of the newest commands answered, oldest first, at most {@link #ANSWERED_KEPT}
  * @param attention alerts and claims
  * @param clock log time for alerts, claims and backups
+ * @param storage renamed guests and data to delete
  */
 public record ClusterState(
         ClusterSettings settings,
@@ -34,7 +35,8 @@ public record ClusterState(
         Map<String, NodeState> nodes,
         Map<String, GuestState> guests,
         Attention attention,
-        AlertClock clock) {
+        AlertClock clock,
+        StorageState storage) {
 
     /** How many command ids are remembered against repetition. */
     public static final int ANSWERED_KEPT = 256;
@@ -46,6 +48,15 @@ public record ClusterState(
         answered = List.copyOf(answered);
         nodes = Sorted.map(nodes);
         guests = GuestTable.of(guests);
+    }
+
+    /** One in which nothing was renamed and nothing is to be deleted. */
+    public ClusterState(
+            ClusterSettings settings, long nextOffset, boolean suspended, Frozen frozen, ColdStart coldStart,
+            long epochs, long decisions, List<String> answered, Map<String, NodeState> nodes,
+            Map<String, GuestState> guests, Attention attention, AlertClock clock) {
+        this(settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
+                attention, clock, StorageState.NONE);
     }
 
     /** One without alerts and claims. */
@@ -161,85 +172,91 @@ public record ClusterState(
     public ClusterState with(ClusterSettings otherSettings, Map<String, NodeState> otherNodes) {
         return new ClusterState(
                 otherSettings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, otherNodes,
-                guests, attention, clock);
+                guests, attention, clock, storage);
     }
 
     ClusterState withNode(NodeState node) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, Sorted.with(nodes,
-                node.name(), node), guests, attention, clock);
+                node.name(), node), guests, attention, clock, storage);
     }
 
     ClusterState withGuest(GuestState guest) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                table().with(guest), attention, clock);
+                table().with(guest), attention, clock, storage);
     }
 
     ClusterState withoutGuest(String name) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                table().without(name), attention, clock);
+                table().without(name), attention, clock, storage);
     }
 
     ClusterState withSettings(ClusterSettings next) {
         return new ClusterState(
                 next, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock);
+                clock, storage);
     }
 
     ClusterState withNextOffset(long next) {
         return new ClusterState(
                 settings, next, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock);
+                clock, storage);
     }
 
     ClusterState withSuspended(boolean next) {
         return new ClusterState(
                 settings, nextOffset, next, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock);
+                clock, storage);
     }
 
     ClusterState withFrozen(Frozen next) {
         return new ClusterState(
                 settings, nextOffset, suspended, next, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock);
+                clock, storage);
     }
 
     ClusterState withColdStart(ColdStart next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, next, epochs, decisions, answered, nodes, guests, attention,
-                clock);
+                clock, storage);
     }
 
     ClusterState withEpoch(long seen) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, Math.max(epochs, seen), decisions, answered, nodes,
-                guests, attention, clock);
+                guests, attention, clock, storage);
     }
 
     ClusterState withAnswered(List<String> ids) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, ids, nodes, guests, attention,
-                clock);
+                clock, storage);
     }
 
     ClusterState withAttention(Attention next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, next,
-                clock);
+                clock, storage);
     }
 
     ClusterState withClock(AlertClock next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, next);
+                attention, next, storage);
+    }
+
+    ClusterState withStorage(StorageState next) {
+        return new ClusterState(
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
+                attention, clock, next);
     }
 
     /** The state after one more decision was numbered. */
     public ClusterState withDecision() {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions + 1, answered, nodes, guests,
-                attention, clock);
+                attention, clock, storage);
     }
 }

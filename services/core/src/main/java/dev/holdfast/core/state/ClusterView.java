@@ -16,14 +16,23 @@ import java.util.Map;
  * @param epochs greatest epoch ever issued or seen; epochs are never reused
  * @param answered ids of the newest commands answered, oldest first
  * @param attention alerts and claims; null, as older schemas give it, stands for none
+ * @param storage renamed guests and data to delete; null stands for none
  */
 public record ClusterView(
         ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
-        List<String> answered, Attention attention) {
+        List<String> answered, Attention attention, StorageState storage) {
 
     public ClusterView {
         answered = List.copyOf(answered);
         attention = attention == null ? Attention.NONE : attention;
+        storage = storage == null ? StorageState.NONE : storage;
+    }
+
+    /** One in which nothing was renamed and nothing is to be deleted. */
+    public ClusterView(
+            ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
+            List<String> answered, Attention attention) {
+        this(settings, suspended, frozen, coldStart, epochs, answered, attention, StorageState.NONE);
     }
 
     /** One without alerts and claims. */
@@ -36,13 +45,13 @@ public record ClusterView(
     public static ClusterView of(ClusterState state) {
         return new ClusterView(
                 state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),
-                state.answered(), state.attention());
+                state.answered(), state.attention(), state.storage());
     }
 
     /** The whole state, put together again from its entities. */
     public ClusterState with(Progress progress, Map<String, NodeState> nodes, Map<String, GuestState> guests) {
         return new ClusterState(
                 settings, progress.nextOffset(), suspended, frozen, coldStart, epochs, progress.decisions(),
-                answered, nodes, guests, attention, progress.clock());
+                answered, nodes, guests, attention, progress.clock(), storage);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 /** A guest's next state in the making; lives only while one event is applied. */
 final class GuestEdit {
 
-    private final String name;
+    String name;
     GuestSpec spec;
     RequestedState requested;
     boolean removing;
@@ -35,6 +35,7 @@ final class GuestEdit {
     Replication replication;
     Backups backups;
     Supervision supervision;
+    Map<String, Long> disks;
 
     GuestEdit(GuestState from) {
         name = from.name();
@@ -59,12 +60,13 @@ final class GuestEdit {
         replication = from.replication();
         backups = from.backups();
         supervision = from.supervised();
+        disks = from.disks();
     }
 
     GuestState done() {
         return new GuestState(
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision);
+                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks);
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
@@ -15,7 +16,11 @@ final class GuestFold {
 
     private GuestFold() {}
 
-    static ClusterState apply(ClusterState state, GuestEvent event) {
+    static ClusterState apply(ClusterState before, GuestEvent event) {
+        ClusterState state = StorageFold.apply(before, event);
+        if (event instanceof StorageEvent || event instanceof GuestEvent.DeleteVolume) {
+            return state;
+        }
         if (event instanceof GuestEvent.GuestDeclared declared) {
             return afterBackups(state, declare(state, declared));
         }
@@ -58,6 +63,7 @@ final class GuestFold {
         switch (event) {
             case GuestEvent.GuestDeclared e -> throw new IllegalStateException("handled above: " + e.summary());
             case GuestEvent.GuestRemoved e -> throw new IllegalStateException("handled above: " + e.summary());
+            case StorageEvent _, GuestEvent.DeleteVolume _ -> throw new IllegalStateException("handled above: " + event.summary());
             case GuestEvent.GuestRemoving e -> {
                 edit.removing = true;
                 edit.move = null;

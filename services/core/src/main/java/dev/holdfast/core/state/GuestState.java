@@ -33,6 +33,7 @@ import java.util.Set;
  * @param replication how its volume is being copied, and what diverged
  * @param backups null unless its specification says {@code backup:}
  * @param supervision null if there is none of it
+ * @param disks bytes of each disk of its machine, by file, as the node that ran it said last (soft state)
  */
 public record GuestState(
         String name,
@@ -56,7 +57,8 @@ public record GuestState(
         boolean lossAccepted,
         Replication replication,
         Backups backups,
-        Supervision supervision) {
+        Supervision supervision,
+        Map<String, Long> disks) {
 
     static final int DISCHARGED_KEPT = 8;
 
@@ -73,6 +75,19 @@ public record GuestState(
         replicas = Sorted.map(replicas);
         liveCopies = Sorted.set(liveCopies);
         asideAsked = Sorted.map(asideAsked);
+        disks = Sorted.map(disks);
+    }
+
+    /** One whose disks are not known. */
+    public GuestState(
+            String name, GuestSpec spec, RequestedState requested, boolean removing, GuestPhase phase, List<Runner> runners,
+            List<Discharged> discharged, LastWriter lastWriter, Map<String, Snapshot> replicas,
+            Collection<String> liveCopies, String promotedFrom, Map<String, String> asideAsked, Move move,
+            Snapshot finalSnapshot, int handFailures, Attempts attempts, Outage outage, Waiting waiting,
+            boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
+        this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
+                promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
+                replication, backups, supervision, Map.of());
     }
 
     /** One without backups. */

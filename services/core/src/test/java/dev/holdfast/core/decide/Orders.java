@@ -87,6 +87,8 @@ final class Orders {
             case GuestEvent.HoldReplication hold -> { }
             case GuestEvent.DropAside drop -> cluster.report(new ReplicaReport.DropAsideDone(
                     drop.guest(), drop.node(), drop.incarnation(), drop.aside()));
+            case GuestEvent.DeleteVolume delete -> cluster.report(new ReplicaReport.DeletionReport(
+                    delete.guest(), delete.node(), delete.incarnation(), delete.epoch(), true, null));
         }
     }
 

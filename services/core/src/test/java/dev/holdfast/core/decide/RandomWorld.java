@@ -194,6 +194,7 @@ final class RandomWorld {
                     1, aside.promoted()));
             case GuestEvent.ReplicateNow now -> { }
             case GuestEvent.HoldReplication hold -> { }
+            case GuestEvent.DeleteVolume delete -> { }
             case GuestEvent.DropAside drop -> file(random.nextInt(4) == 0
                     ? new ReplicaReport.DropAsideFailed(
                             drop.guest(), machine.name, machine.incarnation, drop.aside(), "chance")

@@ -42,6 +42,8 @@ record Impossible(String field, String found, String reason) {
             case ReplicaReport.SnapshotTaken taken -> clock("snapshot.takenAt", taken.snapshot().takenAt());
             case ReplicaReport.Replicated replicated -> clock("snapshot.takenAt", replicated.snapshot().takenAt());
             case ReplicaReport.TransferUnderWay underWay -> clock("at", underWay.at());
+            case ReplicaReport.DeletionReport report -> kept("failure", report.failure());
+            case OperatorCommand command when command.request() instanceof OperatorCommand.RenameGuest rename -> kept("to", rename.to());
             case FenceCheck check -> clock("took", check.took())
                     .or(() -> kept("detail", check.detail()))
                     .or(() -> kept("machine", check.machine()));

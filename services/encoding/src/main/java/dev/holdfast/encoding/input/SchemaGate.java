@@ -11,6 +11,7 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
 import dev.holdfast.encoding.ValueCodec;
@@ -66,14 +67,17 @@ public final class SchemaGate {
             case OperatorCommand command ->
                 command.request() instanceof OperatorCommand.AttentionRequest
                         || command.request() instanceof OperatorCommand.BackupCommand
+                        || command.request() instanceof OperatorCommand.StorageRequest
                         || command.request() instanceof OperatorCommand.FenceRequest
                         || command.request() instanceof OperatorCommand.TestWatchdog
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
             case FenceCheck _ -> true;
+            case ReplicaReport.DeletionReport _, ReplicaReport.DiskSizes _ -> true;
             case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _ -> true;
-            case GuestSpecChange change -> change.spec().backup() != null || hasNewFields(change.spec());
+            case GuestSpecChange change ->
+                change.spec().backup() != null || change.spec().storedAs() != null || hasNewFields(change.spec());
             default -> body instanceof BackupReport;
         };
     }

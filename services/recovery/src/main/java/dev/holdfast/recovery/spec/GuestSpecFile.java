@@ -132,7 +132,8 @@ public final class GuestSpecFile {
                 process.runAs(),
                 process.limits(),
                 machine,
-                BackupSection.read(guest, problems)));
+                BackupSection.read(guest, problems),
+                guest.text("storedAs", null)));
         guest.end();
         return spec;
     }

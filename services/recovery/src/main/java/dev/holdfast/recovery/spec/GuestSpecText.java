@@ -88,6 +88,7 @@ public final class GuestSpecText {
         if (spec.backup() != null) {
             fields.put("backup", backup(spec.backup()));
         }
+        putIfGiven(fields, "storedAs", spec.storedAs());
         return fields;
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param bases ids of snapshots the source could build an increment on, at most {@value #MAX_BASES}
  * @param ancestor what the source's volume went back to when the guest was started under that epoch; empty if it does not
  *     know, or is of a release that does not say
+ * @param volume the guest's storage name
  */
 public record Hello(
         String guest,
@@ -26,7 +27,8 @@ public record Hello(
         Incarnation targetIncarnation,
         String snapshot,
         List<String> bases,
-        Optional<Ancestor> ancestor)
+        Optional<Ancestor> ancestor,
+        String volume)
         implements Opening {
 
     public static final int MAX_BASES = 1000;
@@ -36,6 +38,13 @@ public record Hello(
         if (bases.size() > MAX_BASES) {
             throw new IllegalArgumentException(bases.size() + " bases, the limit is " + MAX_BASES);
         }
+    }
+
+    /** Of a guest whose volume has its name. */
+    public Hello(
+            String guest, long epoch, String source, Incarnation sourceIncarnation, String target,
+            Incarnation targetIncarnation, String snapshot, List<String> bases, Optional<Ancestor> ancestor) {
+        this(guest, epoch, source, sourceIncarnation, target, targetIncarnation, snapshot, bases, ancestor, guest);
     }
 
     /** One that does not say what its volume goes back to. */

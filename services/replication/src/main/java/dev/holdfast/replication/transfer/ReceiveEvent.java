@@ -27,7 +27,7 @@ public sealed interface ReceiveEvent {
             implements ReceiveEvent {}
 
     /** The owner was told that its snapshot is stored, and this node has noted that both hold it: older ones may go. */
-    record Answered(String guest) implements ReceiveEvent {}
+    record Answered(String guest, String volume) implements ReceiveEvent {}
 
     /** @param cause what ended it: {@code STALLED} and {@code KILLED} are cuts by this side */
     record Failed(Hello hello, Cause cause, String detail) implements ReceiveEvent {}

@@ -100,7 +100,7 @@ final class Receiver {
             refuse(watch, Refusal.Reason.GARBAGE, objection.get());
             return;
         }
-        try (InFlightReceives.Receive receive = receives.enter(hello.guest(), connection)) {
+        try (InFlightReceives.Receive receive = receives.enter(hello.volume(), connection)) {
             switch (opening) {
                 case Hello volume -> receive(volume, in, watch, receive);
                 case MemoryOffer offer -> receive(offer, in, watch);
@@ -138,10 +138,10 @@ final class Receiver {
         Optional<Resumable> rest;
         memories.ifPresent(taker -> taker.disksArrive(hello));
         try {
-            newer.keep(hello.guest(), hello.epoch(), hello.bases(), hello.ancestor())
+            newer.keep(hello.volume(), hello.epoch(), hello.bases(), hello.ancestor())
                     .ifPresent(aside -> events.accept(new ReceiveEvent.Kept(hello, aside)));
-            base = driver.newestCommon(hello.guest(), hello.bases()).map(StoredSnapshot::id);
-            rest = driver.resumable(hello.guest());
+            base = driver.newestCommon(hello.volume(), hello.bases()).map(StoredSnapshot::id);
+            rest = driver.resumable(hello.volume());
         } catch (IOException | RuntimeException unreadable) {
             refuse(watch, Refusal.Reason.IO, Failure.describe(unreadable));
             return;
@@ -152,7 +152,7 @@ final class Receiver {
         ReceiveOutcome outcome;
         Chunks.In chunks = new Chunks.In(new WatchedInput(in, watch).asData(), bytes -> progress(hello, bytes));
         try {
-            outcome = driver.receive(hello.guest(), chunks);
+            outcome = driver.receive(hello.volume(), chunks);
         } catch (RuntimeException unexpected) {
             // The owner shows it to people: a connection that ends without a word sends them to look at the network.
             outcome = new ReceiveOutcome.Failed(ReceiveOutcome.Reason.IO, Failure.describe(unexpected));
@@ -169,7 +169,7 @@ final class Receiver {
         try {
             ReplicaFloor asked =
                     new ReplicaFloor(hello.epoch(), ReplicaFloor.Purpose.RECEIVE, config.incarnation());
-            return floors.file(hello.guest(), asked)
+            return floors.file(hello.volume(), asked)
                     .map(floor -> new Refusal(
                             Refusal.Reason.EPOCH_TOO_LOW, "epoch " + hello.epoch() + ": the replica floor is " + floor));
         } catch (IllegalArgumentException e) {
@@ -213,8 +213,8 @@ final class Receiver {
                     answer(new Answer.Stored(stored.snapshot().id(), stored.bytes()));
                 }
                 // The owner notes the same meanwhile; until it has, either of them keeps the common one before.
-                driver.noteCommon(hello.guest(), hello.source(), stored.snapshot().id());
-                events.accept(new ReceiveEvent.Answered(hello.guest()));
+                driver.noteCommon(hello.volume(), hello.source(), stored.snapshot().id());
+                events.accept(new ReceiveEvent.Answered(hello.guest(), hello.volume()));
             }
             case ReceiveOutcome.Failed failed -> {
                 ReceiveEvent.Cause cause = receive.wasKilled()

@@ -105,12 +105,12 @@ final class Sending {
     /** The rest of what was cut comes first: it is the shortest way to something newer than the base. */
     private Increment increment(Answer.Accept accept) throws IOException {
         if (accept.rest().isPresent()) {
-            Optional<Increment> rest = driver.resume(hello.guest(), accept.rest().get());
+            Optional<Increment> rest = driver.resume(hello.volume(), accept.rest().get());
             if (rest.isPresent()) {
                 return rest.get();
             }
         }
-        return driver.increment(hello.guest(), accept.base(), hello.snapshot());
+        return driver.increment(hello.volume(), accept.base(), hello.snapshot());
     }
 
     private SendOutcome conclude(Answer verdict, Increment increment, long bytes, Duration took) throws IOException {
@@ -133,7 +133,7 @@ final class Sending {
     /** Each waits until the storage has written; so they wait together. */
     private void noteCommon(String snapshot, Increment increment) throws IOException {
         CompletableFuture<Void> closed = CompletableFuture.runAsync(increment::close, Thread::startVirtualThread);
-        driver.noteCommon(hello.guest(), hello.target(), snapshot);
+        driver.noteCommon(hello.volume(), hello.target(), snapshot);
         closed.join();
     }
 

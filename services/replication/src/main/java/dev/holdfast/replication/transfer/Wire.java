@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /** Frames as bytes. Reading trusts nothing. */
@@ -20,6 +22,7 @@ final class Wire {
     private static final int MAGIC = 0x48465231;
     private static final int MAX_FRAME = 256 * 1024;
     private static final int MAX_TEXT = 1024;
+    private static final Pattern GUEST_AND_VOLUME = Pattern.compile("([a-z0-9-]{1,40})/([a-z0-9.-]+)");
 
     private Wire() {}
 
@@ -56,7 +59,8 @@ final class Wire {
     }
 
     private static void fields(DataOutputStream fields, Hello hello) throws IOException {
-        text(fields, hello.guest());
+        // A release that knows no storage names refuses the slash.
+        text(fields, hello.volume().equals(hello.guest()) ? hello.guest() : hello.guest() + "/" + hello.volume());
         fields.writeLong(hello.epoch());
         text(fields, hello.source());
         text(fields, hello.sourceIncarnation().toString());
@@ -87,8 +91,10 @@ final class Wire {
 
     /** @param isLast whether the frame holds nothing else */
     private static Hello hello(DataInputStream fields, boolean isLast) throws IOException {
+        String named = text(fields);
+        Matcher both = GUEST_AND_VOLUME.matcher(named);
         return new Hello(
-                text(fields),
+                both.matches() ? both.group(1) : named,
                 fields.readLong(),
                 text(fields),
                 Incarnation.parse(text(fields)),
@@ -98,7 +104,8 @@ final class Wire {
                 texts(fields),
                 isLast && fields.available() > 0
                         ? Optional.of(new Ancestor(fields.readLong(), fields.readLong()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                both.matches() ? both.group(2) : named);
     }
 
     static void write(DataOutputStream out, Answer answer) throws IOException {

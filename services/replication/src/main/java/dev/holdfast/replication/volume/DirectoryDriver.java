@@ -296,6 +296,15 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     @Override
+    public boolean delete(String guest) throws IOException {
+        return withLive(guest, _ -> {
+            boolean found = Erasure.deleteFolder(volume(guest).layout.folder());
+            volumes.remove(guest);
+            return found;
+        });
+    }
+
+    @Override
     public Usage usage(String guest) throws IOException {
         return UsageCount.of(volume(guest));
     }

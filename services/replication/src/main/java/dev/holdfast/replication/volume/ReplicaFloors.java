@@ -30,6 +30,11 @@ public final class ReplicaFloors {
         return new ReplicaFloors(Durable.createDirectory(folder.toRealPath()));
     }
 
+    /** Per volume the last order to delete it that was carried out to its end. */
+    ReplicaFloors ofDeletions() throws IOException {
+        return open(folder.resolve(".deleted"));
+    }
+
     public synchronized Optional<ReplicaFloor> floor(String guest) throws IOException {
         VolumeName.require("guest", guest);
         Path file = folder.resolve(guest);

@@ -16,7 +16,7 @@ import java.util.Set;
  * guest runs at a time. No method decides whether it is allowed: that is for {@link Promotion}, {@link Supersession} and
  * whoever accepts a stream.
  *
- * <p>Guest names are 1 to 63 letters, digits, dots, underscores and hyphens; another name is an
+ * <p>A guest is named by its storage name here. Names are 1 to 63 letters, digits, dots, underscores and hyphens; another name is an
  * {@link IllegalArgumentException} everywhere.
  */
 public interface VolumeDriver {
@@ -157,6 +157,13 @@ public interface VolumeDriver {
      * @return ids of what was deleted
      */
     List<String> retain(String guest, int keep, Set<String> alsoKeep) throws IOException;
+
+    /**
+     * Deletes everything of the guest: live, snapshots, replicas and what was set aside. Cut off, it can be done again.
+     *
+     * @return whether anything was there
+     */
+    boolean delete(String guest) throws IOException;
 
     Usage usage(String guest) throws IOException;
 }

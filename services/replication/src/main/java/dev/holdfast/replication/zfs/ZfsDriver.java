@@ -2,6 +2,7 @@ package dev.holdfast.replication.zfs;
 
 import dev.holdfast.replication.volume.Aside;
 import dev.holdfast.replication.volume.Divergence;
+import dev.holdfast.replication.volume.Erasure;
 import dev.holdfast.replication.volume.Increment;
 import dev.holdfast.replication.volume.LiveOrigin;
 import dev.holdfast.replication.volume.ReadableSnapshot;
@@ -373,6 +374,15 @@ public final class ZfsDriver implements VolumeDriver {
     @Override
     public List<String> retain(String guest, int keep, Set<String> alsoKeep) throws IOException {
         return withDatasets(guest, datasets -> new ZfsRetention(datasets).retain(keep, alsoKeep));
+    }
+
+    @Override
+    public boolean delete(String guest) throws IOException {
+        return withDatasets(guest, datasets -> {
+            boolean found = new ZfsDeletion(datasets, root).run(readers);
+            Erasure.deleteFolder(datasets.livePath().getParent());
+            return found;
+        });
     }
 
     @Override

@@ -135,7 +135,7 @@ final class ZfsRetention {
         }
     }
 
-    private static Map<String, String> common(GuestState state) {
+    static Map<String, String> common(GuestState state) {
         Map<String, String> common = new TreeMap<>();
         for (String entry : state.containerProperty(GuestState.COMMON).orElse("").split(" ")) {
             String[] pair = entry.split("=", 2);

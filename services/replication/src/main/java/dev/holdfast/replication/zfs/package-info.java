@@ -10,6 +10,7 @@
  * &lt;dataset&gt;/&lt;guest&gt;/prepared       a clone made ahead of a promotion
  * &lt;dataset&gt;/&lt;guest&gt;/branch-&lt;n&gt;     snapshots that the replica's history left behind; goes with the last of them
  * &lt;dataset&gt;/&lt;guest&gt;/aside-&lt;name&gt;   a superseded live, kept, mounted read-only at &lt;mounts&gt;/&lt;guest&gt;/aside/&lt;name&gt;
+ * &lt;dataset&gt;/deleting:&lt;guest&gt;      all of a removed guest, while it is destroyed
  * &lt;dataset&gt;/backup:&lt;guest&gt;:&lt;n&gt;     a clone that a backup reads, read-only below &lt;mounts&gt;.backup
  * </pre>
  * A snapshot is named {@code hf-<epoch>-<sequence>} and is known by its GUID, which is the same wherever it was received
@@ -21,7 +22,8 @@
  * ZFS receives an increment only into the dataset that holds the base as its newest snapshot. So where the base lies
  * elsewhere (in a superseded live, or below a snapshot of an owner that is none any more), a clone of it takes over the
  * history up to there ({@code zfs promote}) and becomes the replica; what lies beyond it stays as a clone of that.
- * What somebody wrote is not rolled back, nothing is received by force, and no destroy is recursive.
+ * What somebody wrote is not rolled back, nothing is received by force, and no destroy is recursive, but that of a
+ * removed guest whose data a person wants deleted.
  *
  * <p>Snapshots that another tool has taken of the replica beyond the base are no history: the replica is taken back to the
  * base if nothing was written since and nobody uses them. Otherwise each increment would leave another branch.

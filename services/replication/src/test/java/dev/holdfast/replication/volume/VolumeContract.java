@@ -108,6 +108,37 @@ public abstract class VolumeContract {
     }
 
     @Test
+    void aDeletionLeavesNothingOfTheGuestAndNeverTakesALaterOne() throws Exception {
+        StoredSnapshot first = snapshotWith("one", 1);
+        target.receiveWhole(owner.stream(Optional.empty(), first.id()));
+        owner.driver.noteCommon(Store.GUEST, "b", first.id());
+        target.driver.noteCommon(Store.GUEST, "a", first.id());
+        write(owner, "diverged", 1000);
+        owner.driver.setAside(Store.GUEST, "2-superseded", owner.driver.divergence(Store.GUEST, first.id()));
+        target.promote(2);
+        target.driver.create("db.7");
+        ReadableSnapshot backup = target.driver.read(Store.GUEST, first.id());
+
+        assertThat(erasure(owner, Optional.empty()).run(Store.GUEST, 3, Store.LIFE)).isTrue();
+        assertThatThrownBy(() -> erasure(target, Optional.of("process 1")).run(Store.GUEST, 4, Store.LIFE)).hasMessageContaining("in use");
+        assertThat(erasure(target, Optional.empty()).run(Store.GUEST, 4, Store.LIFE)).isTrue();
+        backup.close();
+
+        assertThat(open("a").driver.guests()).isEmpty();
+        assertThat(target.driver.guests()).containsExactly("db.7");
+        assertThat(List.of(owner.guestFolder(), target.guestFolder())).noneMatch(Files::exists);
+        assertThat(owner.floors.floor(Store.GUEST).orElseThrow().epoch()).as("no old stream brings it back").isEqualTo(3);
+
+        owner.driver.create(Store.GUEST);
+        assertThat(erasure(owner, Optional.empty()).run(Store.GUEST, 3, Store.LIFE)).as("the order is read again").isFalse();
+        assertThat(owner.driver.hasLive(Store.GUEST)).isTrue();
+    }
+
+    private static Erasure erasure(Store store, Optional<String> user) {
+        return new Erasure(store.driver, Store.LIFE, store.floors, (guest, within) -> true, guest -> user);
+    }
+
+    @Test
     void aGuestWithoutAVolumeIsSaidToHaveNone() {
         assertThat(target.trySnapshot(1, 1)).isInstanceOfSatisfying(
                 SnapshotOutcome.Dropped.class,

@@ -4,8 +4,12 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.OperatorCommand.NodeRequest;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -22,6 +26,32 @@ public record EventFilter(String guest, String node, Instant since) implements P
                 || guest != null && isAboutGuest(occurrence) && occurrence.entity().equals(guest)
                 || node != null && isAboutNode(occurrence) && occurrence.entity().equals(node);
         return wanted && !occurrence.at().isBefore(since);
+    }
+
+    /**
+     * The same, with what happened to the guest under its earlier names, and without what another guest did under its name.
+     *
+     * @param known holds the answers to the requests that are judged
+     */
+    public Predicate<Occurrence> acrossRenames(Aliases aliases, List<Occurrence> known) {
+        if (guest == null || aliases.all().isEmpty()) {
+            return this;
+        }
+        Map<String, Long> answered = new HashMap<>();
+        for (Occurrence each : known) {
+            if (each instanceof Occurrence.Decided decided
+                    && decided.decision().event() instanceof ClusterEvent.CommandAnswered answer) {
+                answered.put(answer.commandId(), decided.decision().sequence());
+            }
+        }
+        return occurrence -> {
+            long decision = switch (occurrence) {
+                case Occurrence.Decided decided -> decided.decision().sequence();
+                case Occurrence.Asked asked -> answered.getOrDefault(asked.command().id(), Long.MAX_VALUE);
+            };
+            boolean isOfGuest = aliases.isSame(occurrence.entity(), decision, guest);
+            return (isOfGuest || node != null) && new EventFilter(isOfGuest ? occurrence.entity() : null, node, since).test(occurrence);
+        };
     }
 
     private static boolean isAboutGuest(Occurrence occurrence) {

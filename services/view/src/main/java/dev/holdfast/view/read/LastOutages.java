@@ -12,6 +12,7 @@ import dev.holdfast.core.event.GuestEvent.GuestRequested;
 import dev.holdfast.core.event.GuestEvent.GuestUnanswering;
 import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
+import dev.holdfast.core.event.StorageEvent.GuestRenamed;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Move;
@@ -90,6 +91,10 @@ public final class LastOutages {
                 ended.put(recovered.guest(), new Ended(answered.remove(recovered.guest()), decision, causes.remove(recovered.guest())));
             case GuestRequested asked -> want(asked.guest(), asked.state());
             case GuestDeclared declared -> want(declared.guest(), declared.spec().requestedState());
+            case GuestRenamed renamed -> {
+                forget(renamed.from());
+                Optional.ofNullable(ended.remove(renamed.from())).ifPresent(last -> ended.put(renamed.guest(), last));
+            }
             case GuestRemoved removed -> {
                 forget(removed.guest());
                 ended.remove(removed.guest());

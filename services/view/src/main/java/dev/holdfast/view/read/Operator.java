@@ -193,7 +193,8 @@ public final class Operator {
             }
             if (!isPlain) {
                 throw Failure.failed("the specification uses a feature of this release (user, group, memory, cpus, machine, "
-                        + "backup, replication.targets, restart.onShutdown, restart.retryError, or a probe of kind command or agent), but the cluster still uses the "
+                        + "backup, storedAs, replication.targets, restart.onShutdown, restart.retryError, "
+                        + "or a probe of kind command or agent), but the cluster still uses the "
                         + "previous release's schemas. When all nodes run this release, run './holdfast schemas register' "
                         + "and add the guest again");
             }
@@ -217,9 +218,14 @@ public final class Operator {
         Answer answer = ask(new OperatorCommand.RemoveGuest(guest, leaveRunning));
         // Only now: a tombstone read before the command would make the guest unknown to it.
         if (answer.accepted()) {
-            write(access.encoder().tombstone(TopicCatalogue.GUEST_SPECS, guest));
+            withdraw(guest);
         }
         return answer;
+    }
+
+    /** Takes the specification of that name off the log. A guest of that name is removed by it. */
+    public void withdraw(String guest) {
+        write(access.encoder().tombstone(TopicCatalogue.GUEST_SPECS, guest));
     }
 
     private ProducerRecord<byte[], byte[]> command(String id, OperatorCommand.Request request) {

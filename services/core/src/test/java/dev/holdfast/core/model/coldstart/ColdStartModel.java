@@ -244,6 +244,7 @@ final class ColdStartModel implements Model<World> {
             case GuestEvent.ReplicateNow once -> world.withWrong("nobody asked for a copy");
             case GuestEvent.HoldReplication hold -> world.withWrong("nobody asked for a pause");
             case GuestEvent.DropAside drop -> world.withWrong("nothing diverged that anybody knew of");
+            case GuestEvent.DeleteVolume delete -> world.withWrong("nobody asked for a deletion");
         };
     }
 

@@ -1,0 +1,22 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.view.Failure;
+import java.io.Console;
+
+/** Asks before something is done that a person has to mean. */
+final class Confirmation {
+
+    private Confirmation() {}
+
+    /** Returns only if the person types that word. Without a terminal it names the flag. */
+    static void require(String consequence, String word) {
+        Console console = System.console();
+        if (console == null || !console.isTerminal()) {
+            throw Failure.badInput(consequence + " To go on, add --yes. Nothing was done");
+        }
+        String answer = console.readLine("%s%nType '%s' to go on: ", consequence, word);
+        if (answer == null || !answer.strip().equals(word)) {
+            throw Failure.failed("not confirmed. Nothing was done");
+        }
+    }
+}

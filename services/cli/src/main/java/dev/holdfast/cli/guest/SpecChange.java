@@ -1,0 +1,144 @@
+package dev.holdfast.cli.guest;
+
+import dev.holdfast.cli.imports.TargetNode;
+import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.guest.ByteSizeText;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.node.staging.StagedVolume;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.read.StateReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Changes the specification of a guest that is there. It refuses what could never take effect, and says when the rest does.
+ *
+ * @param known the guest as it is
+ * @param changed its new specification
+ * @param config of the cluster
+ * @param data the cluster's folder on this host
+ * @param screen gets the answer
+ */
+record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Path data, Screen screen) {
+
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    /** Returns the exit code. */
+    int declare(ClusterAccess access, Change change) {
+        requireStorage(known.spec(), changed, config.dataset().isPresent() ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
+        resized().forEach(this::requireNotSmaller);
+        Operator.Answer answer = change.operator(access).declare(changed);
+        if (answer.accepted()) {
+            warnOfAccount();
+            resized().forEach(disk -> screen.progress(growth(disk, new StateReader(access), change.timeout())));
+        }
+        return Change.show(screen, answer, NextStart.of(known, changed));
+    }
+
+    static void requireStorage(GuestSpec before, GuestSpec changed, VolumeKind kept) {
+        if (changed.volume() != before.volume() && !changed.volume().isMetBy(kept)) {
+            throw Failure.failed("volume is %s, but this cluster keeps volumes as %s, and the guest would not start again"
+                    .formatted(lower(changed.volume()), lower(kept)));
+        }
+    }
+
+    private static String lower(VolumeKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The disks that it had before, and that get another size. */
+    private List<MachineDisk> resized() {
+        return changed.machine() == null
+                ? List.of()
+                : changed.machine().disks().stream()
+                        .filter(disk -> disk.sizeBytes() != null)
+                        .filter(disk -> before(disk)
+                                .filter(old -> !disk.sizeBytes().equals(old.sizeBytes()))
+                                .isPresent())
+                        .toList();
+    }
+
+    private Optional<MachineDisk> before(MachineDisk disk) {
+        return Stream.ofNullable(known.spec().machine())
+                .flatMap(machine -> machine.disks().stream())
+                .filter(old -> old.file().equals(disk.file()))
+                .findFirst();
+    }
+
+    /** The cluster refuses it if a node has measured the disk. Until then its file, or the size that it was made with, counts. */
+    private void requireNotSmaller(MachineDisk disk) {
+        if (known.disks().containsKey(disk.file())) {
+            return;
+        }
+        Optional<Long> has = sizeHere(disk)
+                .or(() -> before(disk).map(MachineDisk::sizeBytes).filter(_ -> known.lastWriter() != null));
+        if (has.isPresent() && disk.sizeBytes() < has.get()) {
+            throw Failure.failed("size %s is less than the %s that disk %s has; a disk can only grow"
+                    .formatted(ByteSizeText.of(disk.sizeBytes()), ByteSizeText.of(has.get()), disk.file()));
+        }
+    }
+
+    private Optional<Long> sizeHere(MachineDisk disk) {
+        String name = known.spec().storageName();
+        try {
+            boolean hasRun = known.lastWriter() != null;
+            TargetNode node = TargetNode.find(
+                    data,
+                    hasRun
+                            ? known.lastWriter().node()
+                            : known.spec().nodes().allowed().stream().findFirst().orElse(null));
+            Path folder = hasRun ? node.live(name) : StagedVolume.place(node.volumes()).resolve(name);
+            return Optional.of(Files.size(folder.resolve(disk.file())));
+        } catch (Failure | IOException notOnThisHost) {
+            return Optional.empty();
+        }
+    }
+
+    private String growth(MachineDisk disk, StateReader reader, Duration patience) {
+        String size = ByteSizeText.of(disk.sizeBytes());
+        if (!(known.phase() instanceof GuestPhase.Running running) || !known.disks().containsKey(disk.file())) {
+            return "note: %s grows to %s at the next start, at the latest".formatted(disk.file(), size);
+        }
+        boolean hasGrown = Waiting.until(
+                () -> reader.read()
+                        .map(present -> present.state().guests().get(known.name()))
+                        .filter(guest -> guest.disks().getOrDefault(disk.file(), 0L) >= disk.sizeBytes())
+                        .isPresent(),
+                patience,
+                LOOK);
+        return hasGrown
+                ? "%s has %s now. Grow its partition and file system inside the machine.".formatted(disk.file(), size)
+                : "warning: %s has not grown to %s yet. Node %s keeps trying; its log says why"
+                        .formatted(disk.file(), size, running.runner().node());
+    }
+
+    /** The disks of a machine are given to its account at each start. */
+    private void warnOfAccount() {
+        if (known.lastWriter() != null
+                && changed.machine() == null
+                && changed.runAs() != null
+                && !changed.runAs().equals(known.spec().runAs())) {
+            screen.progress("warning: the guest's files keep their owner. Stop the guest, and on node %s run: chown -R %s%s volumes/%s/live"
+                    .formatted(
+                            known.lastWriter().node(),
+                            changed.runAs().user(),
+                            changed.runAs().group() == null ? "" : ":" + changed.runAs().group(),
+                            known.spec().storageName()));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.holdfast.core.event;
+
+import java.util.List;
+
+/** A decision about the name of a guest, or about the data of a removed one. */
+public sealed interface StorageEvent extends GuestEvent {
+
+    /** It gets that name as soon as nothing can run it. */
+    record GuestRenaming(String guest, String to) implements StorageEvent {
+        @Override
+        public String summary() {
+            return guest + " is being renamed to " + to;
+        }
+    }
+
+    /** It has that name from now on. No data moves. */
+    record GuestRenamed(String guest, String from, String storedAs) implements StorageEvent {
+        @Override
+        public String summary() {
+            return from + " is renamed to " + guest;
+        }
+    }
+
+    /** These nodes are to delete its data, once it is forgotten. */
+    record DeletionBegun(String guest, String storedAs, List<String> nodes) implements StorageEvent {
+
+        public DeletionBegun {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public String summary() {
+            return guest + ": its data is to be deleted on " + String.join(", ", nodes);
+        }
+    }
+
+    /** A node has deleted what it had of it, or names the failure and tries again. */
+    record DeletionAnswered(String guest, String storedAs, String node, boolean found, String failure)
+            implements StorageEvent {
+        @Override
+        public String summary() {
+            if (failure != null) {
+                return guest + ": data on " + node + " not deleted: " + failure;
+            }
+            return guest + (found ? ": data deleted on " : ": no data to delete on ") + node;
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.holdfast.replication;
+
+import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.guard.qemu.MonitorDialog;
+import dev.holdfast.replication.volume.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the disks of one run of a machine the sizes that its specification has by now, and keeps the log informed of
+ * how large they are. It never makes one smaller. The next snapshot finds the new size, and copies that disk whole.
+ */
+final class DiskGrowth {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskGrowth.class);
+
+    /** QEMU answers only when no copy of the disks is being made: both use one socket. */
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
+
+    private static final Duration AGAIN_AFTER = Duration.ofSeconds(10);
+
+    private final StartGuest start;
+    private final Path live;
+    private final Path socket;
+    private final BooleanSupplier runs;
+    private final Consumer<ReplicaReport> reports;
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private volatile Map<String, Long> measured;
+    private GuestSpec tried;
+    private long triedAt;
+
+    /** The supplier says whether this very run is there. */
+    DiskGrowth(StartGuest start, Path live, Path socket, BooleanSupplier runs, Consumer<ReplicaReport> reports) {
+        this.start = start;
+        this.live = live;
+        this.socket = socket;
+        this.runs = runs;
+        this.reports = reports;
+    }
+
+    /** To be told often, by one thread, what the log shows. Returns at once. */
+    void look(GuestState guest) {
+        boolean isThisRun = guest.phase() instanceof GuestPhase.Running running
+                && running.runner().epoch() == start.epoch();
+        if (!isThisRun || guest.disks().equals(measured) && tooSmall(guest.spec(), measured).isEmpty()) {
+            return;
+        }
+        boolean rests = guest.spec().equals(tried) && System.nanoTime() - triedAt < AGAIN_AFTER.toNanos();
+        if (!rests && busy.compareAndSet(false, true)) {
+            tried = guest.spec();
+            triedAt = System.nanoTime();
+            Thread.ofPlatform().name("disks-" + start.guest()).daemon().start(() -> attempt(guest));
+        }
+    }
+
+    private void attempt(GuestState guest) {
+        try {
+            report(guest);
+            if (!tooSmall(guest.spec(), measured).isEmpty()) {
+                grow(guest.spec());
+                report(guest);
+            }
+        } catch (IOException | RuntimeException failed) {
+            LOG.warn("The disks of {} have not grown yet: {}", start.guest(), Failure.describe(failed));
+        } finally {
+            busy.set(false);
+        }
+    }
+
+    private void report(GuestState guest) throws IOException {
+        measured = sizes(guest.spec());
+        if (!measured.equals(guest.disks())) {
+            reports.accept(new ReplicaReport.DiskSizes(
+                    start.guest(), start.node(), start.incarnation(), start.epoch(), measured));
+        }
+    }
+
+    /** Grows what is too small for that specification. */
+    void grow(GuestSpec wanted) throws IOException {
+        List<String> drives =
+                start.spec().machine().disks().stream().map(MachineDisk::file).toList();
+        try (MonitorDialog qemu = new MonitorDialog(socket, ANSWERS_WITHIN)) {
+            // QEMU would also cut a disk, and a later run has the same socket and may have other disks.
+            if (!runs.getAsBoolean()) {
+                return;
+            }
+            for (MachineDisk disk : tooSmall(wanted, sizes(wanted))) {
+                qemu.ask(
+                        "block_resize",
+                        "{\"device\":\"disk%d\",\"size\":%d}".formatted(drives.indexOf(disk.file()), disk.sizeBytes()));
+            }
+        }
+    }
+
+    /** Of the disks that it runs with and still has. */
+    private Map<String, Long> sizes(GuestSpec wanted) throws IOException {
+        Map<String, Long> sizes = new TreeMap<>();
+        for (MachineDisk disk : disks(start.spec()).toList()) {
+            if (disks(wanted).anyMatch(other -> other.file().equals(disk.file()))) {
+                sizes.put(disk.file(), Files.size(live.resolve(disk.file())));
+            }
+        }
+        return sizes;
+    }
+
+    private static List<MachineDisk> tooSmall(GuestSpec wanted, Map<String, Long> sizes) {
+        return disks(wanted)
+                .filter(disk ->
+                        disk.sizeBytes() != null && disk.sizeBytes() > sizes.getOrDefault(disk.file(), Long.MAX_VALUE))
+                .toList();
+    }
+
+    private static Stream<MachineDisk> disks(GuestSpec spec) {
+        return Stream.ofNullable(spec.machine())
+                .flatMap(machine -> machine.disks().stream())
+                .filter(disk -> disk.kind() == MachineDisk.Kind.DISK);
+    }
+}
