@@ -90,7 +90,6 @@ public final class ThinningRule {
         Set<String> alone = aloneInTheirNight();
         backups.stream()
                 .filter(it -> alone.contains(it.id()) && hasNotFailed(it))
-                .filter(it -> it.at().isAfter(keepFrom.minus(known.keep().daily())))
                 .forEach(it -> keep(it, Fate.DAILY));
         backups.stream()
                 .filter(it -> known.requested().contains(it.id()))
@@ -109,7 +108,9 @@ public final class ThinningRule {
                 .sorted(Map.Entry.comparingByValue())
                 .gather(Gatherers.windowSliding(2))
                 .filter(pair -> pair.getFirst().getValue().plus(APART).isBefore(pair.getLast().getValue()))
-                .map(pair -> pair.getLast().getKey())
+                .map(List::getLast)
+                .filter(each -> each.getValue().isAfter(keepFrom.minus(known.keep().daily())))
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
