@@ -33,7 +33,7 @@ final class Translation {
     GuestSpec spec(String id, Scenario.Service service) {
         RestartPolicy restart = new RestartPolicy(
                 service.maxRestart(), Duration.ofMinutes(30), Duration.ofSeconds(1), Duration.ofSeconds(8),
-                service.maxRelocate(), Duration.ofHours(2));
+                service.maxRelocate(), Duration.ofHours(2), RestartPolicy.OnShutdown.START, Duration.ZERO);
         RequestedState first =
                 service.state() == RequestedState.STARTED ? RequestedState.STOPPED : service.state();
         return Guests.of(guest(id), restart, REPLICATED, null, nodes(id, service), first);

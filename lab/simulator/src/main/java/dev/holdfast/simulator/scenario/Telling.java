@@ -64,6 +64,7 @@ public final class Telling {
                     : witnesses(evidence) + " prove " + tenths(least(evidence)) + " of silence");
             case FenceNode order -> order.by() + " is to power off " + order.node() + " by " + String.join(", ", order.levels());
             case FencingWithdrawn withdrawn -> "the order to power off " + withdrawn.node() + " is withdrawn: " + withdrawn.reason();
+            case NodeEvent.NodeChecked _ -> null;
             // What comes of these is told.
             case PowerReadOff _, FenceEvent.PowerOnWanted _, FenceCheckOrdered _ -> null;
             case PowerRestored restored when restored.on() -> restored.node() + " is switched on by " + restored.by();

@@ -117,7 +117,7 @@ final class GuestProcesses {
         entry.process = new Run(order.guest(), machine.name, by, order.epoch());
         world.started(entry.process, machine);
         guard.in(world.chance.millis(1, 4), () -> answer.given(null));
-        if (fails) {
+        if (fails || world.brokenUntil.getOrDefault(order.guest(), 0L) > world.now()) {
             guard.in(world.chance.millis(1, 200), () -> crash(order.guest(), entry));
         }
     }

@@ -8,6 +8,7 @@ import dev.holdfast.core.agent.StartRule.Verdict;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.simulator.fault.Fault;
 import java.util.ArrayDeque;
@@ -26,6 +27,8 @@ final class GuestWork {
     private final GuestRunner runner;
     private final Deque<Runnable> queue = new ArrayDeque<>();
     private boolean busy;
+    /** The run that is shut down from inside; null for none. */
+    private StartGuest shuttingDown;
 
     GuestWork(Life life, String guest) {
         this.life = life;
@@ -45,7 +48,26 @@ final class GuestWork {
     }
 
     void exited(long epoch) {
-        take(() -> duty.ended(epoch, "ended").ifPresent(life.guestReports::file));
+        boolean orderly = shuttingDown != null && shuttingDown.epoch() == epoch;
+        take(() -> duty.ended(epoch, "ended")
+                .map(end -> orderly && end instanceof GuestReport.GuestStopped stopped ? stopped.afterShutdown() : end)
+                .ifPresent(life.guestReports::file));
+    }
+
+    void shutsDown() {
+        shuttingDown = duty.present();
+    }
+
+    /** It lives and does not answer for so long. */
+    void reboots(LifeSign sign, long nanos) {
+        life.in(0, () -> take(() -> {
+            StartGuest order = duty.present();
+            if (order != null && world.reportsReadiness) {
+                life.guestReports.file(new GuestReport.GuestAlive(
+                        guest, order.epoch(), life.machine.name, life.incarnation(), life.machine.clock.witness(), sign, "simulated"));
+                life.in(nanos, () -> probe(order));
+            }
+        }));
     }
 
     void nodeStops() {
@@ -96,6 +118,10 @@ final class GuestWork {
             life.guestReports.file(nothingThere
                     ? duty.noVolume(order, problem)
                     : duty.notStarted(order, true, problem));
+            done();
+        } else if (life.machine.refusesStarts) {
+            world.struck(Fault.NODE_REFUSES);
+            life.guestReports.file(((GuestReport.StartFailed) duty.notStarted(order, true, "no bridge br1")).asUnready());
             done();
         } else if (life.machine.guard == null) {
             // Whether it runs only the end of this incarnation can tell.

@@ -6,6 +6,7 @@ import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.simulator.invariant.AliveIsLeftAlone;
 import dev.holdfast.simulator.invariant.AnswersInTime;
 import dev.holdfast.simulator.invariant.EpochsNeverRepeat;
 import dev.holdfast.simulator.invariant.EvidenceSuffices;
@@ -23,6 +24,7 @@ import dev.holdfast.simulator.invariant.NoSilentLoss;
 import dev.holdfast.simulator.invariant.OffIsTrue;
 import dev.holdfast.simulator.invariant.OwnFenceEndsLease;
 import dev.holdfast.simulator.invariant.PowerStep;
+import dev.holdfast.simulator.invariant.RefuserIsPassedOver;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.RunningIsPossible;
 import dev.holdfast.simulator.invariant.StateIsItsFold;
@@ -50,7 +52,7 @@ final class Judges {
                 new NoDoubleRun(), new LeaseIsUnbroken(), new RunningIsPossible(), new FencedNeverActs(),
                 new EpochsNeverRepeat(), new EvidenceSuffices(rho), new NoSilentLoss(), new NoRollback(),
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
-                new AnswersInTime(), new OwnFenceEndsLease()));
+                new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver()));
     }
 
     /** These, and those of power fencing. */

@@ -16,6 +16,7 @@ import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.simulator.fault.Fault;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * One incarnation of a node's services, in the order in which the product begins it: the log read to its end, nothing
@@ -32,6 +34,8 @@ import java.util.Map;
 final class Life extends Services {
 
     private static final long RETRY = 250 * Chance.MILLI;
+    private static final int FIRST_CHECK = 3;
+    private static final int BEATS_BETWEEN_CHECKS = 120;
     private static final long LOOK = 100 * Chance.MILLI;
 
     final RunningGuests running = new RunningGuests();
@@ -236,6 +240,9 @@ final class Life extends Services {
             world.invariants.lease(
                     new LeaseStep.Acknowledged(machine.name, incarnation, at, machine.clock.boot(), beat.lease()));
             beating.acknowledged(send, offset);
+            if (beat.seq() % BEATS_BETWEEN_CHECKS == FIRST_CHECK) {
+                reportReadiness();
+            }
             beating.newestAcknowledged().ifPresent(machine.disk::file);
             if (sentAt >= lastAckedSend) {
                 lastAckedSend = sentAt;
@@ -248,6 +255,13 @@ final class Life extends Services {
             if (stands > 0) {
                 pause(stands);
             }
+        }
+    }
+
+    void reportReadiness() {
+        if (world.reportsReadiness) {
+            Map<String, String> lacks = machine.lacks.stream().collect(Collectors.toMap(guest -> guest, _ -> "has no bridge br1"));
+            guestReports.file(new ReadinessReport(machine.name, incarnation, machine.clock.witness(), 0, lacks));
         }
     }
 

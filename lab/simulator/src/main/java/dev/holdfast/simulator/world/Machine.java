@@ -9,6 +9,7 @@ import dev.holdfast.simulator.invariant.PowerStep;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -70,6 +71,9 @@ final class Machine {
     /** Whether no snapshot of a stopped volume can be taken, as the pool cannot be read or has no room. */
     boolean poolGivesNothing;
     long silentGuestsUntil;
+    boolean refusesStarts;
+    /** Guests of which its own check says that they cannot start here. */
+    List<String> lacks = List.of();
     private long diskHangsUntil;
     long lateKill;
     long agentsHangUntil;
@@ -85,6 +89,22 @@ final class Machine {
         this.bareWatchdog = bareWatchdog;
         this.link = new Link(this);
         this.id = name + "-machine-1";
+    }
+
+    // ---- what it lacks
+
+    void getsWhatItLacks() {
+        refusesStarts = false;
+        if (!lacks.isEmpty()) {
+            lacks = List.of();
+            reportReadiness();
+        }
+    }
+
+    void reportReadiness() {
+        if (life != null && life.isAtWork()) {
+            life.run(life::reportReadiness);
+        }
     }
 
     // ---- its disk

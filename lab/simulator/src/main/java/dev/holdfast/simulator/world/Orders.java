@@ -44,7 +44,7 @@ final class Orders {
         }
     }
 
-    private GuestWork work(String guest) {
+    GuestWork work(String guest) {
         return work.computeIfAbsent(guest, name -> new GuestWork(life, name));
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -62,6 +63,7 @@ final class Reports {
 
     private static boolean isRoutine(Message report) {
         return report instanceof ReplicaReport.Replicated
+                || report instanceof ReadinessReport readiness && readiness.lacks().isEmpty()
                 || report instanceof ReplicaReport.ReplicationFailed
                 || report instanceof ReplicaReport.SnapshotTaken taken && !taken.last();
     }
@@ -69,6 +71,7 @@ final class Reports {
     private static String key(Message report) {
         return switch (report) {
             case GuestReport guest -> guest.guest();
+            case ReadinessReport readiness -> readiness.node();
             case ReplicaReport replica -> replica.guest();
             case FenceReport fence -> fence.node();
             case FenceCheck check -> check.node();

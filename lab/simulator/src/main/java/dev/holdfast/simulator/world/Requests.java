@@ -8,6 +8,7 @@ import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -33,7 +34,7 @@ final class Requests {
     /** Somebody asks for something. */
     void command(Chance chance, Machine machine) {
         String guest = chance.of(guests);
-        switch (chance.below(22)) {
+        switch (chance.below(24)) {
             case 0, 1, 2 -> ask(new OperatorCommand.Switchover(guest, chance.oneIn(2) ? machine.name : null));
             case 3 -> ask(new OperatorCommand.RequestStop(guest));
             case 4, 5 -> ask(new OperatorCommand.RequestStart(guest));
@@ -53,6 +54,8 @@ final class Requests {
             case 17 -> ask(new OperatorCommand.PauseReplication(guest));
             case 18, 19 -> ask(new OperatorCommand.ResumeReplication(guest));
             case 20 -> ask(new OperatorCommand.RequestReplication(guest));
+            case 21 -> ask(new OperatorCommand.BeginGuestMaintenance(guest, Duration.ofSeconds(1 + chance.below(30))));
+            case 22 -> ask(new OperatorCommand.EndGuestMaintenance(guest));
             default -> {
                 ask(new OperatorCommand.RemoveGuest(guest, chance.oneIn(3)));
                 world.in(chance.millis(500, 5_000), () -> Beginning.declare(world, guest, chance));

@@ -24,6 +24,8 @@ final class Setup {
     private static final RestartPolicy RESTART = new RestartPolicy(
             2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(8), 1, Duration.ofHours(1));
 
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+
     private Setup() {}
 
     /** Timings from the product's own to ones that leave little room. */
@@ -67,9 +69,12 @@ final class Setup {
 
     static GuestSpec guest(String name, Chance chance) {
         Duration maxDataLoss = chance.oneIn(4) ? Duration.ofSeconds(4) : null;
+        RestartPolicy restart = RESTART.with(
+                chance.oneIn(4) ? RestartPolicy.OnShutdown.STAY : RestartPolicy.OnShutdown.START,
+                chance.oneIn(4) ? Duration.ZERO : FIRST_RETRY);
         return new GuestSpec(
                 name, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RESTART,
+                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), restart,
                 new ReplicationPolicy(Duration.ofSeconds(2), Duration.ofMillis(500), 3), maxDataLoss,
                 RequestedState.STARTED, new NodeRules(List.of(), List.of(), false, !chance.oneIn(4)),
                 GuestSpec.DEFAULT_STOP_GRACE);

@@ -104,6 +104,7 @@ public final class Simulation {
             }
             world.machines.add(new Machine(world, name, bare));
         }
+        world.reportsReadiness = order.seed() % 8 != 0;
         this.coldStarts = new ColdStarts(world);
         this.strikes = new Strikes(world, guests, coldStarts);
         this.plan = List.copyOf(plan(new Chance(chance.seed()), timing));
@@ -220,6 +221,7 @@ public final class Simulation {
     private void settle() {
         strikes.calm();
         world.note(() -> "everything is repaired");
+        world.brokenUntil.clear();
         int mayStayDead = coldStarts.hasStruck() ? 0 : (world.machines.size() - 1) / 2;
         for (Machine machine : world.machines) {
             boolean gone = machine.refused || mayStayDead > 0 && world.chance.oneIn(4);
@@ -273,6 +275,7 @@ public final class Simulation {
         machine.failingReceivesUntil = 0;
         machine.slowReceivesUntil = 0;
         machine.silentGuestsUntil = 0;
+        machine.getsWhatItLacks();
         machine.failingStarts = 0;
         machine.hangingStart = 0;
         machine.hangingStop = 0;

@@ -18,6 +18,7 @@ final class Strikes {
     final Requests requests;
     private final LogStrikes ofLog;
     private final PowerStrikes ofPower;
+    private final GuestStrikes ofGuests;
     private final ColdStarts coldStarts;
     private boolean calm;
 
@@ -26,6 +27,7 @@ final class Strikes {
         this.requests = new Requests(world, guests);
         this.ofLog = new LogStrikes(world, () -> calm);
         this.ofPower = new PowerStrikes(world, requests, () -> calm);
+        this.ofGuests = new GuestStrikes(world, guests);
         this.coldStarts = coldStarts;
     }
 
@@ -128,6 +130,7 @@ final class Strikes {
                 }
             }
             case GUEST_SILENT -> machine.silentGuestsUntil = now + chance.between(Chance.SECOND, span);
+            case GUEST_REBOOTS, GUEST_SHUTS_DOWN, GUEST_BROKEN, NODE_REFUSES -> ofGuests.strike(planned.fault(), chance, machine, span);
             case REPLICATION_FAILS -> machine.failingReceivesUntil = now + chance.between(Chance.SECOND, 2 * span);
             case REPLICATION_LAGS -> {
                 machine.slowReceivesUntil = now + chance.between(Chance.SECOND, span);

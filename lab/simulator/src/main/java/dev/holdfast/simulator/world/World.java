@@ -39,6 +39,10 @@ final class World {
 
     /** Whether heartbeats name the leading roles. No node hands one over when it is told to. */
     boolean namesRoles;
+    /** Whether nodes report which guests they can start. Without that, the rules are those during an upgrade. */
+    boolean reportsReadiness = true;
+    /** Guests that fail on every node, until then. */
+    final Map<String, Long> brokenUntil = new HashMap<>();
 
     private final Story story;
     private Onlooker onlooker = Onlooker.NOBODY;

@@ -1,0 +1,66 @@
+package dev.holdfast.core.decide;
+
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.node.Runner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** What nodes of this release report about themselves and their guests. */
+final class NodeReports {
+
+    static final long MEMORY = 8L << 30;
+
+    private NodeReports() {}
+
+    /** Every node says that it lacks nothing, and the rules of this release apply. */
+    static Cluster ready(Cluster cluster) {
+        cluster.machines.keySet().forEach(node -> lacks(cluster, node, Map.of()));
+        cluster.mark();
+        return cluster;
+    }
+
+    static void lacks(Cluster cluster, String node, Map<String, String> lacks) {
+        Machine machine = cluster.machine(node);
+        cluster.report(new ReadinessReport(node, machine.incarnation, machine.clock(cluster.world()), MEMORY, lacks));
+    }
+
+    static void alive(Cluster cluster, LifeSign sign) {
+        Runner runner = cluster.db().runners().getFirst();
+        cluster.report(new GuestReport.GuestAlive(
+                "db", runner.epoch(), runner.node(), runner.incarnation(), clock(cluster, runner), sign, "in a test"));
+    }
+
+    static void shutsDown(Cluster cluster) {
+        Runner runner = cluster.db().runners().getFirst();
+        cluster.machine(runner.node()).running.remove("db");
+        cluster.report(new GuestReport.GuestStopped(
+                        "db", runner.epoch(), runner.node(), runner.incarnation(), clock(cluster, runner), false, "powered off")
+                .afterShutdown());
+    }
+
+    /** Time passes and orders are carried out, but these nodes refuse every start. */
+    static void passes(Cluster cluster, int seconds, String... refusing) {
+        for (int second = 0; second < seconds; second++) {
+            cluster.beatsFor(Duration.ofSeconds(1));
+            while (!cluster.orders.open().isEmpty()) {
+                if (cluster.orders.open().getFirst() instanceof GuestEvent.StartGuest start
+                        && List.of(refusing).contains(start.node())) {
+                    cluster.orders.forgetAll();
+                    Runner runner = new Runner(start.node(), start.incarnation(), start.epoch());
+                    cluster.report(new GuestReport.StartFailed(
+                            "db", start.epoch(), start.node(), start.incarnation(), clock(cluster, runner), true, false, "no bridge", true));
+                } else {
+                    cluster.orders.carryOutNext();
+                }
+            }
+        }
+    }
+
+    private static Duration clock(Cluster cluster, Runner runner) {
+        return cluster.machine(runner.node()).clock(cluster.world());
+    }
+}
