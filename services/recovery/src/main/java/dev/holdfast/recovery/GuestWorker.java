@@ -18,6 +18,7 @@ import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.messaging.ReportWriter;
+import dev.holdfast.recovery.host.Lack;
 import dev.holdfast.recovery.machine.Likeness;
 import dev.holdfast.recovery.machine.MachineRun;
 import dev.holdfast.recovery.probe.PresentProbe;
@@ -141,7 +142,7 @@ final class GuestWorker implements AutoCloseable {
 
     private void launchAboveFloor(StartGuest order) throws IOException, InterruptedException {
         if (!order.spec().volume().isMetBy(node.volumes().kept())) {
-            notStarted(order, false, "its volume is to be " + order.spec().volume() + ", and this node keeps volumes as "
+            unready(order, false, "its volume is to be " + order.spec().volume() + ", and this node keeps volumes as "
                     + node.volumes().kept());
             return;
         }
@@ -167,7 +168,10 @@ final class GuestWorker implements AutoCloseable {
         try {
             start = GuestProgram.of(order, node);
         } catch (InvalidGuestSpec invalid) {
-            notStarted(order, false, invalid.getMessage());
+            unready(order, false, invalid.getMessage());
+            return;
+        } catch (Lack lack) {
+            unready(order, true, "nothing was started: " + lack.getMessage());
             return;
         }
         switch (guard.start(start.order())) {
@@ -175,7 +179,11 @@ final class GuestWorker implements AutoCloseable {
                 started(order, given.value().pid(), start.likeness(), start.memory());
             case Answer.Refused<ProcessIdentity> refused -> {
                 start.close();
-                runner.startRefused(order, refused.reason(), refused.detail());
+                if (refused.reason() == Refusal.INVALID) {
+                    unready(order, false, refused.detail());
+                } else {
+                    runner.startRefused(order, refused.reason(), refused.detail());
+                }
             }
         }
     }
@@ -199,6 +207,11 @@ final class GuestWorker implements AutoCloseable {
         } catch (IOException notFiled) {
             LOG.warn("Cannot record the first start of guest {} beside its volume: {}", guest, notFiled.getMessage());
         }
+    }
+
+    /** This node lacks something that another may have. */
+    private void unready(StartGuest order, boolean refused, String reason) {
+        reports.accept(((GuestReport.StartFailed) duty.notStarted(order, refused, reason)).asUnready());
     }
 
     private void notStarted(StartGuest order, boolean refused, String reason) {

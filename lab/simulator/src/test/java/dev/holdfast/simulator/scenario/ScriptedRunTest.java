@@ -121,7 +121,7 @@ class ScriptedRunTest {
         run.act(new Action.FailStarts("db", null, 4));
         run.at(seconds(5), new Action.Declare(Guests.of(
                 "db", ONCE_EACH, seconds(5), null, NodeRules.ANY, RequestedState.STARTED)));
-        run.runUntil(seconds(120));
+        run.runUntil(seconds(50));
         assertThat(run.decided(GuestErrored.class)).hasSize(1);
 
         run.act(new Action.Ask(new OperatorCommand.ClearGuest("db")));

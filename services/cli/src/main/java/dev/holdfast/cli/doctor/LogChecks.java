@@ -1,7 +1,6 @@
 package dev.holdfast.cli.doctor;
 
 import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.decide.WhyNot;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
@@ -12,6 +11,8 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -28,7 +29,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -49,12 +49,12 @@ final class LogChecks {
     LogChecks(
             ClusterState state, BeatHistory beats, Map<String, ClockRate> byThisMachine, Duration age,
             Map<String, HealthFacts.Failure> failures) {
-        this.state = state;
         this.beats = beats;
         this.byThisMachine = byThisMachine;
         this.clocks = new BeatClocks(beats::newest);
+        this.state = NodeChecks.aged(state, clocks);
         HealthFacts facts = new HealthFacts(
-                state, age, Duration.ZERO, clocks.copies(state), failures, clocks.away(state), null, List.of());
+                this.state, age, Duration.ZERO, clocks.copies(state), failures, clocks.away(state), null, List.of());
         this.health = MaskedHealth.of(ClusterHealth.of(facts), state);
     }
 
@@ -76,10 +76,12 @@ final class LogChecks {
             pool(state.node(node)).ifPresent(checks::add);
             FenceChecks.of(state.settings(), state.node(node), health).ifPresent(checks::add);
         }
+        Map<String, Protection> protection = NodeChecks.areOn(state) ? Protection.of(state) : Map.of();
         for (GuestState guest : state.guests().values()) {
             checks.add(guest(guest));
             copies(guest).ifPresent(checks::add);
-            machine(guest).ifPresent(checks::add);
+            StartChecks.of(state, guest).ifPresent(checks::add);
+            failover(guest, protection.get(guest.name())).ifPresent(checks::add);
         }
         checks.addAll(backups());
         return checks;
@@ -216,21 +218,11 @@ final class LogChecks {
                 "runs and answers");
     }
 
-    /** Whether each node that may run a virtual machine could, so that nobody learns it from a failover. */
-    private Optional<Check> machine(GuestState guest) {
-        if (guest.spec().machine() == null) {
-            return Optional.empty();
-        }
-        List<String> may = state.settings().nodes().stream().filter(guest.spec()::allows).toList();
-        List<String> lacking = may.stream()
-                .map(node -> WhyNot.lacksForMachine(state, guest, node))
-                .filter(Objects::nonNull)
-                .toList();
-        Verdict verdict = lacking.isEmpty() ? Verdict.OK : lacking.size() + 1 < may.size() ? Verdict.WARN : Verdict.FAIL;
-        return Optional.of(Check.of(verdict, "machine", guest.name(),
-                lacking.isEmpty() ? "can run on " + String.join(", ", may) : String.join("; ", lacking),
-                "all allowed nodes can run it",
-                "install what these nodes lack, or exclude them with 'guest set " + guest.name() + " nodes.allowed=[…]'"));
+    private Optional<Check> failover(GuestState guest, Protection protection) {
+        return protection == null && health.findings(Area.READINESS, guest.name()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(judged(Area.READINESS, "failover", guest.name(), protection == null ? "" : protection.says(),
+                        "another node can start it"));
     }
 
     private Optional<Check> copies(GuestState guest) {

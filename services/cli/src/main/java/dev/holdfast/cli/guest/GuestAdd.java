@@ -93,7 +93,8 @@ final class GuestAdd extends Verb {
             Optional<EarlierData> left =
                     fresh || isImported || isOther ? Optional.empty() : LeftData.of(spec.name(), state, access, this::journal);
             sayLimits(addressed, left.map(EarlierData::node).or(() -> addressed.nodes().allowed().stream().findFirst()).orElse(null));
-            Operator.Answer answer = change.operator(access).declare(addressed, left.orElse(null));
+            Operator.Answer answer = FailoverWarning.around(
+                    access, screen(), addressed, () -> change.operator(access).declare(addressed, left.orElse(null)));
             return Change.show(screen(), left.filter(data -> answer.accepted()).map(data -> goingOn(answer, data)).orElse(answer));
         }
     }

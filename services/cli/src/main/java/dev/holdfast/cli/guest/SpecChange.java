@@ -42,7 +42,7 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
     int declare(ClusterAccess access, Change change) {
         requireStorage(known.spec(), changed, config.dataset().isPresent() ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
         resized().forEach(this::requireNotSmaller);
-        Operator.Answer answer = change.operator(access).declare(changed);
+        Operator.Answer answer = FailoverWarning.around(access, screen, changed, () -> change.operator(access).declare(changed));
         if (answer.accepted()) {
             warnOfAccount();
             resized().forEach(disk -> screen.progress(growth(disk, new StateReader(access), change.timeout())));

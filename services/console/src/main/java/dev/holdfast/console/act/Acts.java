@@ -82,7 +82,7 @@ public final class Acts {
             case COPIES -> Stream.of(Act.RESUME);
             case BACKUP -> Stream.of(Act.BACK_UP, Act.PROVE);
             case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
-            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, FENCING -> Stream.empty();
+            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, FENCING, READINESS -> Stream.empty();
         };
         return buttons(
                 reading,
@@ -94,7 +94,7 @@ public final class Acts {
     /** What a person claims who works on that finding. */
     public static Subject subjectOf(Finding finding) {
         return switch (finding.area()) {
-            case GUEST, COPIES, BACKUP -> Subject.guest(finding.subject());
+            case GUEST, COPIES, BACKUP, READINESS -> Subject.guest(finding.subject());
             case NODE, GUARD, POOL, DISK, CLOCK, FENCING -> Subject.node(finding.subject());
             case LOG, MAJORITY -> Subject.CLUSTER;
         };

@@ -48,7 +48,8 @@ record Need(List<Finding> findings) {
     static boolean isAboutGuest(Finding finding) {
         return finding.area() == Finding.Area.GUEST
                 || finding.area() == Finding.Area.COPIES
-                || finding.area() == Finding.Area.BACKUP;
+                || finding.area() == Finding.Area.BACKUP
+                || finding.area() == Finding.Area.READINESS;
     }
 
     static Subject subject(Finding finding) {

@@ -29,7 +29,9 @@ public record TroubleId(Kind kind, String name) {
         /** A guest's backups are late, fail, are not proven or can be deleted. */
         BACKUP,
         /** A node has no usable fence level, or is not switched on again. */
-        FENCING
+        FENCING,
+        /** No other node could start a guest. */
+        READINESS
     }
 
     /** What a person claims who works on it. */
@@ -37,7 +39,8 @@ public record TroubleId(Kind kind, String name) {
         return switch (kind) {
             case CLUSTER -> Subject.CLUSTER;
             case NODE, GUARD, POOL, COPIES, FENCING -> Subject.node(name);
-            case GUEST, REPLICATION, BACKUP -> name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
+            case GUEST, REPLICATION, BACKUP, READINESS ->
+                name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
         };
     }
 
@@ -54,6 +57,7 @@ public record TroubleId(Kind kind, String name) {
             case FENCING -> "the power fencing of node " + name;
             case GUEST -> guest;
             case REPLICATION -> "the replication of " + guest;
+            case READINESS -> "the failover of " + guest;
             case BACKUP -> "the backups of " + guest;
         };
     }

@@ -99,6 +99,10 @@ final class AlertWords {
                         : " and is cut off from its clients");
     }
 
+    static String warning(String says) {
+        return WARNING + says;
+    }
+
     static String keepsRestarting(GuestState guest) {
         return WARNING + "guest " + guest.name() + " keeps restarting";
     }

@@ -120,7 +120,8 @@ final class Symptoms {
     private static boolean isOfGuest(Finding finding) {
         return finding.area() == Finding.Area.GUEST
                 || finding.area() == Finding.Area.COPIES
-                || finding.area() == Finding.Area.BACKUP;
+                || finding.area() == Finding.Area.BACKUP
+                || finding.area() == Finding.Area.READINESS;
     }
 
     private void ofNodeOrCluster(Finding finding) {
@@ -162,6 +163,8 @@ final class Symptoms {
             ofCopies(guest);
         } else if (finding.area() == Finding.Area.BACKUP) {
             ofBackups(guest);
+        } else if (finding.area() == Finding.Area.READINESS) {
+            ofReadiness(guest, finding);
         } else if (guest.phase() instanceof GuestPhase.Errored) {
             add(own(Kind.GUEST, guest), AlertWords.guest(state, guest), Duration.ZERO);
         } else if (finding.fails() || !GuestFindings.answers(guest) && !SupervisionFindings.isWorkedOn(state, guest)) {
@@ -183,6 +186,16 @@ final class Symptoms {
         }
         if (SupervisionFindings.refusesProbe(guest)) {
             add(own(Kind.GUEST, guest), AlertWords.refusedProbe(guest), USUAL);
+        }
+    }
+
+    /** Where all other nodes are away or closed, that is their trouble, or a person's wish. */
+    private void ofReadiness(GuestState guest, Finding finding) {
+        boolean anotherShould = guest.replicas().keySet().stream()
+                .filter(node -> !guest.mayRunOn(node) && guest.spec().allows(node))
+                .anyMatch(node -> state.node(node).takesGuests());
+        if (anotherShould) {
+            add(own(Kind.READINESS, guest), AlertWords.warning(finding.says()), USUAL);
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
  *
  * <pre>
  * heartbeats are older than a lease   only that is said: nothing that was read may be so any more
- * otherwise                           log, majority, guests, nodes, copies; what fails now comes first
+ * otherwise                           log, majority, guests, nodes, copies, readiness; what fails now comes first
  * </pre>
  *
  * <p>Alerts are decided by which findings there are, and a replay compares them. A finding that is added, dropped
@@ -57,6 +57,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         GuestFindings guests = new GuestFindings(facts);
         state.guests().values().forEach(guest -> findings.addAll(guests.of(guest)));
         state.settings().nodes().forEach(node -> node(state, state.node(node), findings));
+        findings.addAll(ReadinessFindings.of(state));
         findings.sort(Comparator.comparing((Finding finding) -> !finding.fails()).thenComparing(Finding::area));
         long answering = state.guests().values().stream().filter(GuestFindings::answers).count();
         long changing = state.guests().values().stream().filter(guest -> PlannedChange.isUnderWay(guest, facts)).count();

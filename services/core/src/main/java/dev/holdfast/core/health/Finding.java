@@ -37,7 +37,9 @@ public record Finding(Area area, String subject, boolean fails, String says, Str
         /** A guest's backups, their proofs and their target. */
         BACKUP,
         /** The devices that cut the power of a node. */
-        FENCING
+        FENCING,
+        /** Whether another node could start a guest. */
+        READINESS
     }
 
     public Finding {

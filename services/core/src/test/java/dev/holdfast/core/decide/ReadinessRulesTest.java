@@ -123,6 +123,21 @@ class ReadinessRulesTest {
         assertThat(cluster.db().lacks()).isEmpty();
     }
 
+    @Test
+    void aGuestThatNoOtherNodeCouldStartHasAnAlertBeforeAnythingFails() {
+        AlertedCluster alerted = new AlertedCluster(cluster);
+        NodeReports.lacks(cluster, "b", NO_BRIDGE);
+        alerted.passes(90);
+        assertThat(alerted.messages()).isEmpty();
+
+        NodeReports.lacks(cluster, "c", Map.of("db", "has no user db"));
+        alerted.passes(90);
+
+        assertThat(alerted.subjects()).containsExactly("Trouble with the failover of guest db");
+        assertThat(alerted.messages().getFirst().body())
+                .contains("if a fails, db cannot start: b has no bridge br1, c has no user db");
+    }
+
     private List<String> starts() {
         return cluster.events(GuestEvent.StartGuest.class).stream().map(GuestEvent.StartGuest::node).toList();
     }

@@ -23,6 +23,7 @@ import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.alerts.AlertOrders;
 import dev.holdfast.node.fence.FenceService;
 import dev.holdfast.recovery.NodeFacts;
+import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.recovery.RecoveryService;
 import dev.holdfast.schemas.TopicCatalogue;
 import jakarta.inject.Singleton;
@@ -52,6 +53,7 @@ final class Guests implements Follower.Service {
     private final AlertOrders alerts;
     private final FenceService fencing;
     private final FenceHosts fenceHosts;
+    private final ReadinessChecks readiness;
 
     Guests(
             AgentFacts facts,
@@ -64,7 +66,8 @@ final class Guests implements Follower.Service {
             DecisionWatch log,
             AlertOrders alerts,
             FenceService fencing,
-            FenceHosts fenceHosts) {
+            FenceHosts fenceHosts,
+            ReadinessChecks readiness) {
         this.facts = facts;
         this.storage = storage;
         this.memories = memories;
@@ -76,6 +79,7 @@ final class Guests implements Follower.Service {
         this.alerts = alerts;
         this.fencing = fencing;
         this.fenceHosts = fenceHosts;
+        this.readiness = readiness;
     }
 
     @Override
@@ -104,7 +108,8 @@ final class Guests implements Follower.Service {
                 new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoders.byService().apply("recovery"));
         alerts.begin(incarnation, report -> alertReports.send(report.node(), report));
         fencing.begin(fenceHosts.of(incarnation, reports, () -> isArmed(guard, incarnation)));
-        return new Running(service, alerts, fencing, reports);
+        ReadinessWatch watch = readiness.begin(node, log, guard, reports, WitnessClock.startingAt(present.clockOrigin(), clock)::now);
+        return new Running(service, watch, alerts, fencing, reports);
     }
 
     /** None, unless another process of this service ended while the incarnation lasts. */
@@ -135,7 +140,8 @@ final class Guests implements Follower.Service {
                 && given.value().incarnation().equals(incarnation);
     }
 
-    private record Running(RecoveryService service, AlertOrders alerts, FenceService fencing, Producer<byte[], byte[]> reports)
+    private record Running(
+            RecoveryService service, ReadinessWatch watch, AlertOrders alerts, FenceService fencing, Producer<byte[], byte[]> reports)
             implements Follower.Work {
 
         @Override
@@ -155,6 +161,7 @@ final class Guests implements Follower.Service {
 
         @Override
         public void close() {
+            watch.close();
             fencing.end();
             alerts.end();
             service.close();
