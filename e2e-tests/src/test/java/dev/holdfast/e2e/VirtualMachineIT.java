@@ -79,7 +79,7 @@ class VirtualMachineIT {
         }
     }
 
-    private static TestCluster machine() {
+    static TestCluster machine() {
         Optional<String> missing = MACHINE.missing();
         Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse("") + "; infra/ci/prepare installs it");
         return TestCluster.with(MACHINE, Duration.ofSeconds(3));
@@ -119,7 +119,7 @@ class VirtualMachineIT {
         }
     }
 
-    private static void restart(TestCluster cluster) {
+    static void restart(TestCluster cluster) {
         long epoch = cluster.epoch();
         cluster.holdfast(0, "guest", "stop", MACHINE.name());
         cluster.holdfast(0, "guest", "start", MACHINE.name());
@@ -131,7 +131,7 @@ class VirtualMachineIT {
     }
 
     /** Types that line where it runs; returns what its serial line says then. */
-    private static String type(TestCluster cluster, String line) throws IOException {
+    static String type(TestCluster cluster, String line) throws IOException {
         return type(MachineSockets.of(cluster.processes().folder().node(cluster.owner()).run(), MACHINE.name()), line);
     }
 

@@ -9,10 +9,12 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.guest.ProbeNews;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
@@ -69,6 +71,8 @@ final class GuestWorker implements AutoCloseable {
     private StartedProgram program;
     /** When the run that was probed last had answered last, by System.nanoTime; null if it never did. */
     private Long answered;
+    /** Whether the last news of the probe was an answer or a refusal. */
+    private boolean alive;
     /** Of the virtual machine that runs; null if another process of this service started it. */
     private Likeness likeness;
 
@@ -130,16 +134,6 @@ final class GuestWorker implements AutoCloseable {
         thread.execute(() -> ended(epoch, exit));
     }
 
-    void onThawed() {
-        thread.execute(() -> {
-            if (probing != null) {
-                // The guard tells when it is over; what failed until now may have failed because of it.
-                probing.frozen();
-                probing.thawed();
-            }
-        });
-    }
-
     private void launchAboveFloor(StartGuest order) throws IOException, InterruptedException {
         if (!order.spec().volume().isMetBy(node.volumes().kept())) {
             unready(order, false, "its volume is to be " + order.spec().volume() + ", and this node keeps volumes as "
@@ -195,7 +189,10 @@ final class GuestWorker implements AutoCloseable {
         PresentProbe probe = new PresentProbe(
                 order.spec(), node.placeholders().apply(order), MachineSockets.of(node.run(), guest),
                 () -> node.known().apply(guest));
-        probing = new ProbeLoop(guest, probe, news -> health(order, news));
+        alive = false;
+        probing = new ProbeLoop(
+                guest, probe, new PauseLog(node.run(), guest, order.epoch()),
+                program instanceof MachineRun machine ? machine : null, news -> health(order, news));
         if (order.newVolume()) {
             noteFirstStart();
         }
@@ -220,24 +217,36 @@ final class GuestWorker implements AutoCloseable {
 
     private void health(StartGuest order, ProbeNews news) {
         thread.execute(() -> {
-            if (duty.present() != order) {
-                return;
+            if (duty.present() == order && probing != null) {
+                report(news);
+                alive = news instanceof ProbeNews.Answers || news instanceof ProbeNews.Refuses;
             }
-            boolean answering = news instanceof ProbeNews.Answers;
-            if (answering) {
-                program.answers();
-            }
-            Duration silent = answering ? null : probing.silentFor().orElse(null);
-            reports.accept(new GuestReport.GuestHealth(
-                    guest, order.epoch(), node.node(), node.incarnation(), clock.get(), answering, describe(news), silent));
         });
     }
 
-    private String describe(ProbeNews news) {
-        return switch (news) {
-            case ProbeNews.Answers answers -> "answered " + answers.sinceStart().toMillis() + " ms after its start";
-            case ProbeNews.Down down -> program.standsStill().orElse(down.reason());
-        };
+    private void report(ProbeNews news) {
+        switch (news) {
+            case ProbeNews.Answers answers -> answers("answered " + answers.sinceStart().toMillis() + " ms after its start");
+            case ProbeNews.Refuses(String reason) -> {
+                if (!alive) {
+                    answers("the probe is refused: " + reason);
+                }
+                isAlive(LifeSign.REFUSES, reason);
+            }
+            case ProbeNews.Works(String detail) -> isAlive(LifeSign.WORKS, program.standsStill().orElse(detail));
+            case ProbeNews.Reboots(String detail) -> isAlive(LifeSign.REBOOTS, detail);
+            case ProbeNews.Down(String reason) -> reports.accept(
+                    duty.health(false, program.standsStill().orElse(reason), probing.silentFor().orElse(null)));
+        }
+    }
+
+    private void answers(String detail) {
+        program.answers();
+        reports.accept(duty.health(true, detail, null));
+    }
+
+    private void isAlive(LifeSign sign, String detail) {
+        reports.accept(duty.alive(sign, detail));
     }
 
     private void stopIt(StopGuest order, StartGuest present) {
@@ -262,7 +271,10 @@ final class GuestWorker implements AutoCloseable {
     private void ended(long epoch, Exit exit) {
         if (duty.present() != null && duty.present().epoch() == epoch) {
             endProbing();
-            duty.ended(epoch, program.ending(exit)).ifPresent(this::ended);
+            duty.ended(epoch, program.ending(exit))
+                    .map(end -> end instanceof GuestReport.GuestStopped stopped && program.hasShutDown(exit)
+                            ? stopped.afterShutdown() : end)
+                    .ifPresent(this::ended);
             program.close();
         }
     }

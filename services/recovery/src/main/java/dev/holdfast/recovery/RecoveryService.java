@@ -156,11 +156,6 @@ public final class RecoveryService implements AutoCloseable {
         }
     }
 
-    /** News of the guard: a frozen guest runs on. */
-    public void thawed(String guest) {
-        worker(guest).onThawed();
-    }
-
     /**
      * The node is stopped in an orderly way: refuses every further start, stops what runs, and returns once all of it
      * is dead and on the log. It waits as long as the specifications of what runs give it to stop; what is left then dies

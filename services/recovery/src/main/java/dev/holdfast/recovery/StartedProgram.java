@@ -28,7 +28,10 @@ public interface StartedProgram extends AutoCloseable {
      */
     String ending(Exit exit);
 
-    /** It answered for the first time. */
+    /** Whether it shut down in order, though nobody asked it to. To be asked after {@link #ending}. */
+    boolean hasShutDown(Exit exit);
+
+    /** It has answered its probe, or refused it. */
     void answers();
 
     /** Why it stands still on this node, where that says more than what a probe finds; empty otherwise. */
@@ -54,6 +57,8 @@ public interface StartedProgram extends AutoCloseable {
     /** One that takes SIGTERM as the wish that it is. */
     final class Plain implements StartedProgram {
 
+        private boolean answered;
+
         @Override
         public Answer<Exit> end(Duration grace, Function<Duration, Answer<Exit>> guard) {
             return guard.apply(grace);
@@ -64,9 +69,15 @@ public interface StartedProgram extends AutoCloseable {
             return exit == null ? "it had ended already" : exit.toString();
         }
 
+        /** One that ends with 0 before it has answered has not started: it may have put itself into the background. */
+        @Override
+        public boolean hasShutDown(Exit exit) {
+            return answered && new Exit(0, 0).equals(exit);
+        }
+
         @Override
         public void answers() {
-            // Nobody has to be told.
+            answered = true;
         }
 
         @Override

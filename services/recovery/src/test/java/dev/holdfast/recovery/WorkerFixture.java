@@ -15,6 +15,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.GuestReport.GuestAlive;
 import dev.holdfast.core.message.GuestReport.GuestHealth;
 import dev.holdfast.core.message.GuestReport.GuestStarted;
 import dev.holdfast.core.message.GuestReport.StartFailed;
@@ -52,6 +53,8 @@ abstract class WorkerFixture {
     final List<GuestReport> reports = new ArrayList<>();
 
     final CompletableFuture<GuestHealth> answers = new CompletableFuture<>();
+    /** The first sign of life; null if it came before the guest was said to answer. */
+    final CompletableFuture<GuestAlive> aliveAfterHealth = new CompletableFuture<>();
     /** Tasks that wait for the end of a pause. */
     final List<Runnable> paused = new ArrayList<>();
 
@@ -103,7 +106,9 @@ abstract class WorkerFixture {
     }
 
     private void take(GuestReport report) {
-        if (!(report instanceof GuestHealth health)) {
+        if (report instanceof GuestAlive sign) {
+            aliveAfterHealth.complete(answers.isDone() ? sign : null);
+        } else if (!(report instanceof GuestHealth health)) {
             reports.add(report);
         } else if (health.answering()) {
             answers.complete(health);

@@ -1,12 +1,15 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.guest.FreezeHook;
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.qemu.GuestAgent;
 import dev.holdfast.guard.qemu.MachineSockets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,17 +20,28 @@ final class AgentHook implements HookedPause.Commands {
 
     private static final String AGENT = "qemu-guest-agent";
 
-    /** Tells {@link HookedPause} that there is something to be done before and after; nothing is executed. */
-    static final FreezeHook HOOK =
-            new FreezeHook(List.of(AGENT), List.of(AGENT), Duration.ofSeconds(5), FreezeHook.OnFailure.TAKE);
+    /** The agent of Windows waits up to a minute for its applications, and answers nothing meanwhile. */
+    private static final Duration BUSY_FOR = Duration.ofMinutes(1);
 
     private final GuestAgent agent;
     private final LateThaw lateThaw;
+    private final PauseLog pauses;
     private boolean frozen;
+    /** Of the last freeze that the agent was told; null before the first. */
+    private volatile PauseLog.Entry entry;
 
-    AgentHook(Path runFolder, String guest) {
+    AgentHook(Path runFolder, String guest, PauseLog pauses) {
         this.agent = new GuestAgent(MachineSockets.of(runFolder, guest));
-        this.lateThaw = new LateThaw(agent);
+        this.lateThaw = new LateThaw(agent, () -> endPause(Duration.ZERO));
+        this.pauses = pauses;
+    }
+
+    /** Tells {@link HookedPause} that there is something to be done before and after; nothing is executed. */
+    static FreezeHook hook(ReplicationPolicy policy) {
+        Duration timeout = policy.hook() != null
+                ? policy.hook().timeout()
+                : Objects.requireNonNullElse(policy.hookTimeout(), FreezeHook.DEFAULT_TIMEOUT);
+        return new FreezeHook(List.of(AGENT), List.of(AGENT), timeout, FreezeHook.OnFailure.TAKE);
     }
 
     /** An earlier service may have been killed between freeze and thaw. Returns at once. */
@@ -45,17 +59,31 @@ final class AgentHook implements HookedPause.Commands {
             if (name.equals("freeze")) {
                 // It would thaw in the middle of this snapshot.
                 lateThaw.cancel();
-                agent.freeze(timeout);
+                agent.freeze(timeout, this::beginPause);
                 frozen = true;
             } else if (frozen) {
                 frozen = false;
                 agent.thaw(timeout);
+                endPause(Duration.ZERO);
             }
             return Optional.empty();
         } catch (IOException failed) {
+            endPause(BUSY_FOR);
             lateThaw.begin();
             return Optional.of("the file systems of the machine could not be "
                     + (name.equals("freeze") ? "frozen" : "thawed") + ": " + failed.getMessage());
+        }
+    }
+
+    /** Only when the agent has answered: the silence of a machine that hangs is not of our making. */
+    private void beginPause() {
+        endPause(Duration.ZERO);
+        entry = pauses.begin();
+    }
+
+    private void endPause(Duration within) {
+        if (entry != null) {
+            entry.endWithin(within);
         }
     }
 }

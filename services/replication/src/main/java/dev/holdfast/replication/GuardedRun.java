@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.process.ShortCommand;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.qemu.MachineSockets;
@@ -26,6 +27,7 @@ final class GuardedRun implements OwnedProcess {
     private final StartGuest start;
     private final GuardClient guard;
     private final Function<StartGuest, Placeholders> placeholders;
+    private final PauseLog pauses;
     private final Optional<AgentHook> agent;
 
     /** @param placeholders what stands for what in a guest's commands on this node */
@@ -33,9 +35,10 @@ final class GuardedRun implements OwnedProcess {
         this.start = start;
         this.guard = guard;
         this.placeholders = placeholders;
+        this.pauses = new PauseLog(guard.runFolder(), start.guest(), start.epoch());
         this.agent = Optional.ofNullable(start.spec().machine())
-                .filter(MachineSpec::agent)
-                .map(_ -> new AgentHook(guard.runFolder(), start.guest()));
+                .filter(machine -> machine.agent() && machine.freeze())
+                .map(_ -> new AgentHook(guard.runFolder(), start.guest(), pauses));
     }
 
     @Override
@@ -64,7 +67,7 @@ final class GuardedRun implements OwnedProcess {
 
     @Override
     public Pause pause() {
-        return hooked(new GuestPause(guard, start.guest()));
+        return hooked(new GuestPause(guard, start.guest(), pauses));
     }
 
     @Override
@@ -75,16 +78,41 @@ final class GuardedRun implements OwnedProcess {
     @Override
     public RunningDisks disks() {
         MachineSpec machine = start.spec().machine();
-        return machine == null ? null : new QemuDisks(machine, MachineSockets.of(guard.runFolder(), start.guest()));
+        return machine == null ? null : new QemuDisks(machine, MachineSockets.of(guard.runFolder(), start.guest()), pauses);
+    }
+
+    @Override
+    public Duration rest() {
+        return pauses.rest();
     }
 
     private Pause hooked(Pause guest) {
+        FreezeHook hook = start.spec().replication().hook();
         Pause pause = guest;
         if (agent.isPresent()) {
-            pause = new HookedPause(pause, AgentHook.HOOK, agent.get());
+            pause = new HookedPause(pause, AgentHook.hook(start.spec().replication()), agent.get());
         }
-        FreezeHook hook = start.spec().replication().hook();
-        return hook == null ? pause : new HookedPause(pause, hook, this::run);
+        return hook == null ? pause : new HookedPause(pause, hook, new OwnCommands());
+    }
+
+    /** From the beginning of the freeze command to the end of the thaw command the guest may not answer. */
+    private final class OwnCommands implements HookedPause.Commands {
+
+        private PauseLog.Entry entry;
+
+        @Override
+        public Optional<String> run(String name, List<String> command, Duration timeout) {
+            entry = entry == null ? pauses.begin() : entry;
+            return GuardedRun.this.run(name, command, timeout);
+        }
+
+        @Override
+        public void done() {
+            if (entry != null) {
+                entry.end();
+                entry = null;
+            }
+        }
     }
 
     private Optional<String> run(String name, List<String> command, Duration timeout) {

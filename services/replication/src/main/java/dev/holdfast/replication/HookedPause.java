@@ -17,6 +17,9 @@ final class HookedPause implements Pause {
     interface Commands {
 
         Optional<String> run(String name, List<String> command, Duration timeout);
+
+        /** The snapshot is over, and the thaw command has run if there is one. */
+        default void done() {}
     }
 
     private final Pause pause;
@@ -79,6 +82,7 @@ final class HookedPause implements Pause {
             commands.run("thaw", hook.thaw(), hook.timeout())
                     .ifPresent(why -> failure = failure == null ? why : failure + "; " + why);
         }
+        commands.done();
     }
 
     /** What went wrong; null if nothing did. */

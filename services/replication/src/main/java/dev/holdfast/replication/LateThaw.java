@@ -15,10 +15,13 @@ final class LateThaw {
     private static final long LONGEST_PAUSE_MS = 10_000;
 
     private final GuestAgent agent;
+    private final Runnable thawed;
     private Thread trying;
 
-    LateThaw(GuestAgent agent) {
+    /** @param thawed is run once the machine is known not to be frozen */
+    LateThaw(GuestAgent agent, Runnable thawed) {
         this.agent = agent;
+        this.thawed = thawed;
     }
 
     void begin() {
@@ -52,6 +55,7 @@ final class LateThaw {
     private boolean thaw() {
         try {
             agent.thawIfFrozen(ANSWERS_WITHIN);
+            thawed.run();
             return true;
         } catch (IOException notYet) {
             return false;

@@ -158,7 +158,7 @@ final class OwnedGuest implements AutoCloseable {
         Turn turn = turn();
         if (turn == Turn.LOOK && !closed) {
             long rest = held ? LONGEST_WAIT.toMillis() : plan.due().minus(clock.get()).toMillis() + 1;
-            wait(Math.clamp(rest, 1, LONGEST_WAIT.toMillis()));
+            wait(Math.clamp(Math.max(rest, process.rest().toMillis() + 1), 1, LONGEST_WAIT.toMillis()));
             turn = turn();
         }
         return closed ? null : turn;
@@ -169,7 +169,7 @@ final class OwnedGuest implements AutoCloseable {
             return new Turn(true, asked.peek());
         }
         Duration now = clock.get();
-        if (held || !resumed && plan.due().compareTo(now) > 0) {
+        if (held || !resumed && (plan.due().compareTo(now) > 0 || process.rest().isPositive())) {
             return Turn.LOOK;
         }
         resumed = false;

@@ -2,6 +2,7 @@ package dev.holdfast.replication;
 
 import dev.holdfast.replication.volume.Pause;
 import dev.holdfast.replication.volume.RunningDisks;
+import java.time.Duration;
 
 /** The processes of one run of a guest, as its replication needs them. */
 interface OwnedProcess {
@@ -21,6 +22,11 @@ interface OwnedProcess {
 
     /** Their replication has ended. */
     default void letGo() {}
+
+    /** How much longer they are to be left alone after their last pause. */
+    default Duration rest() {
+        return Duration.ZERO;
+    }
 
     /** Makes them stand still for one snapshot. */
     Pause pause();

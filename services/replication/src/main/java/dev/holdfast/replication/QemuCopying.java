@@ -1,6 +1,7 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.qemu.MonitorDialog;
 import dev.holdfast.guard.qemu.QemuMessage;
 import dev.holdfast.replication.volume.RunningDisks;
@@ -41,17 +42,20 @@ final class QemuCopying implements RunningDisks.Copying {
     private final MonitorDialog qemu;
     private final Map<String, String> devices;
     private final String base;
+    private final PauseLog pauses;
     private final List<String> backups = new ArrayList<>();
 
-    private QemuCopying(MonitorDialog qemu, Map<String, String> devices, Snapshot base) {
+    private QemuCopying(MonitorDialog qemu, Map<String, String> devices, Snapshot base, PauseLog pauses) {
+        this.pauses = pauses;
         this.qemu = qemu;
         this.devices = devices;
         this.base = base == null ? "-" : mark(base.epoch(), base.sequence());
     }
 
     /** @param devices QEMU's name of each disk, by its file */
-    static QemuCopying begin(MonitorDialog qemu, Map<String, String> devices, Snapshot base) throws IOException {
-        QemuCopying copying = new QemuCopying(qemu, devices, base);
+    static QemuCopying begin(MonitorDialog qemu, Map<String, String> devices, Snapshot base, PauseLog pauses)
+            throws IOException {
+        QemuCopying copying = new QemuCopying(qemu, devices, base, pauses);
         try {
             copying.tidy();
             copying.requireDisks();
@@ -186,8 +190,18 @@ final class QemuCopying implements RunningDisks.Copying {
         qemu.ask("transaction", "{\"actions\":[" + String.join(",", actions) + "]}");
     }
 
+    /** Meanwhile each write of the machine waits until QEMU has copied what it replaces. */
     @Override
     public void await() throws IOException {
+        PauseLog.Entry slowed = pauses.begin();
+        try {
+            awaitJobs();
+        } finally {
+            slowed.end();
+        }
+    }
+
+    private void awaitJobs() throws IOException {
         String progress = "";
         long moved = System.nanoTime();
         long look = LOOK.toNanos();

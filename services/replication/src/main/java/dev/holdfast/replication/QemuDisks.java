@@ -3,6 +3,7 @@ package dev.holdfast.replication;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.guard.qemu.MonitorDialog;
 import dev.holdfast.replication.volume.RunningDisks;
@@ -22,10 +23,12 @@ final class QemuDisks implements RunningDisks {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
 
     private final Path socket;
+    private final PauseLog pauses;
     /** QEMU's name of each disk, by its file. */
     private final Map<String, String> devices = new LinkedHashMap<>();
 
-    QemuDisks(MachineSpec machine, MachineSockets sockets) {
+    QemuDisks(MachineSpec machine, MachineSockets sockets, PauseLog pauses) {
+        this.pauses = pauses;
         this.socket = sockets.copies();
         for (int i = 0; i < machine.disks().size(); i++) {
             MachineDisk disk = machine.disks().get(i);
@@ -43,7 +46,7 @@ final class QemuDisks implements RunningDisks {
     @Override
     public Optional<Copying> open(Snapshot base) throws IOException {
         return Files.exists(socket)
-                ? Optional.of(QemuCopying.begin(new MonitorDialog(socket, ANSWERS_WITHIN), devices, base))
+                ? Optional.of(QemuCopying.begin(new MonitorDialog(socket, ANSWERS_WITHIN), devices, base, pauses))
                 : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.guard.qemu.QemuMessage;
 import java.io.BufferedReader;
@@ -35,13 +36,15 @@ class AgentHookTest {
 
     private ServerSocketChannel agent;
     private AgentHook hook;
+    private PauseLog pauses;
 
     @BeforeEach
     void anAgentListens(@TempDir Path run) throws IOException {
         MachineSockets sockets = MachineSockets.of(run, "vm");
         Files.createDirectories(sockets.folder());
         agent = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(sockets.agent()));
-        hook = new AgentHook(run, "vm");
+        pauses = new PauseLog(run, "vm", 1);
+        hook = new AgentHook(run, "vm", pauses);
     }
 
     @AfterEach
@@ -78,6 +81,42 @@ class AgentHookTest {
 
             assertThat(Channels.newInputStream(unanswered).readAllBytes()).asString().doesNotContain("thaw");
         }
+    }
+
+    @Test
+    void theMachineCountsAsPausedFromItsFreezeToItsThaw() throws IOException {
+        freeze();
+        assertThat(pausedAhead()).isPositive();
+
+        CompletableFuture<Optional<String>> thaw = run("thaw");
+        answer("thaw", DONE);
+
+        assertThat(thaw.join()).isEmpty();
+        assertThat(pausedAhead()).isZero();
+    }
+
+    @Test
+    void aFreezeThatFailsCountsAsAPauseForAMinuteAtMost() throws IOException {
+        CompletableFuture<Optional<String>> freeze = run("freeze");
+        answer("status", THAWED);
+        answer("freeze", BUSY);
+        answer("thaw", BUSY);
+
+        assertThat(freeze.join()).isPresent();
+        assertThat(pausedAhead()).isPositive().isLessThanOrEqualTo(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aMachineWhoseAgentIsSilentIsNotPausedByUs() {
+        long before = System.nanoTime();
+
+        assertThat(hook.run("freeze", List.of(), Duration.ofMillis(100))).isPresent();
+
+        assertThat(pauses.between(before, Long.MAX_VALUE)).isZero();
+    }
+
+    private Duration pausedAhead() {
+        return pauses.between(System.nanoTime(), Long.MAX_VALUE);
     }
 
     private void freeze() throws IOException {

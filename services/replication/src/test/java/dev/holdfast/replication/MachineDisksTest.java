@@ -14,6 +14,7 @@ import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.guard.qemu.MonitorDialog;
 import dev.holdfast.replication.volume.Pause;
@@ -247,7 +248,8 @@ class MachineDisksTest {
                 List.of(disk("system.raw", MachineDisk.Kind.DISK), disk("/srv/some.iso", MachineDisk.Kind.CDROM),
                         disk("data.raw", MachineDisk.Kind.DISK)),
                 List.of(), false, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.EMULATED);
-        SnapshotOutcome outcome = store.driver.snapshot(store.request(1, sequence, pause, new QemuDisks(spec, sockets)));
+        SnapshotOutcome outcome = store.driver.snapshot(
+                store.request(1, sequence, pause, new QemuDisks(spec, sockets, new PauseLog(folder, "vm", 1))));
         assertThat(outcome).isInstanceOf(SnapshotOutcome.Taken.class);
         return (SnapshotOutcome.Taken) outcome;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.qemu.MonitorDialog;
 import dev.holdfast.replication.volume.RunningDisks.Copying;
 import java.io.IOException;
@@ -104,7 +105,8 @@ class QemuCopyingTest {
 
     private Copying open() throws IOException {
         return QemuCopying.begin(
-                new MonitorDialog(folder.resolve("qmp"), Duration.ofSeconds(20)), Map.of("system.raw", "disk0"), BASE);
+                new MonitorDialog(folder.resolve("qmp"), Duration.ofSeconds(20)), Map.of("system.raw", "disk0"), BASE,
+                new PauseLog(folder, "vm", 1));
     }
 
     private void serve() {

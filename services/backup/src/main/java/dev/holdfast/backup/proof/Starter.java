@@ -130,6 +130,10 @@ final class Starter {
             if (result instanceof ProbeResult.Failing failing) {
                 tellOutput();
                 say(Message.SILENT, failing.reason());
+            } else if (result instanceof ProbeResult.Refusing refusing) {
+                // A missing database or table is just what a proof is to find.
+                tellOutput();
+                say(Message.SILENT, refusing.reason());
             } else if (copy.isAlive()) {
                 say(
                         Message.ANSWERED,

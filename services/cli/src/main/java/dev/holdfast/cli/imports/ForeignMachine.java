@@ -37,6 +37,7 @@ final class ForeignMachine {
     /** Null if nothing says it. */
     Boolean windows;
     boolean agent;
+    boolean freeze = true;
     boolean localTime;
     final List<Disk> disks = new ArrayList<>();
     final List<Card> cards = new ArrayList<>();

@@ -115,6 +115,13 @@ final class MachineDraft {
         fields.put("disks", disks);
         fields.put("network", cards);
         fields.put("agent", machine.agent);
+        if (windows || !machine.freeze) {
+            fields.put("freeze", false);
+        }
+        if (windows && machine.agent) {
+            notes.add("'freeze' is false: Windows records each freeze as a full backup, which breaks differential backups "
+                    + "inside. Its replicas are as after a loss of power");
+        }
         fields.put("clock", machine.localTime || windows ? "localtime" : "utc");
         return fields;
     }

@@ -24,6 +24,10 @@ final class ProxmoxFile {
     private static final Pattern MAC = Pattern.compile("([0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2}");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
+    /** One option of {@code agent}, as the versions of Proxmox call it. */
+    private static final List<String> FREEZE = List.of("freeze-fs", "freeze-fs-on-backup", "guest-fsfreeze");
+    private static final Pattern OFF = Pattern.compile("(?i)0|off|no|false");
+
     /** What it has and does not come along, by the beginning of its name. */
     private static final Map<String, String> DEVICES = Map.of(
             "usb", "a USB device of its old host",
@@ -86,6 +90,7 @@ final class ProxmoxFile {
         String system = first("ostype");
         machine.windows = system == null || system.equals("other") ? null : system.startsWith("w");
         machine.agent = "1".equals(options("agent").getOrDefault("enabled", first("agent")));
+        machine.freeze = FREEZE.stream().map(name -> options("agent").getOrDefault(name, "1")).noneMatch(OFF.asMatchPredicate());
         machine.localTime = settings.containsKey("localtime") ? "1".equals(first("localtime")) : Boolean.TRUE.equals(machine.windows);
         bootOrder().forEach(this::disk);
         settings.keySet().stream().filter(name -> CARD.matcher(name).matches()).sorted().forEach(this::card);

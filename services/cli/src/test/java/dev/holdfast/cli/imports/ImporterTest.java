@@ -103,12 +103,27 @@ class ImporterTest {
         GuestSpec shop = accepted(draft);
         assertThat(shop.name()).isEqualTo("shop");
         assertThat(shop.machine().disks().getFirst().bus()).as("Windows has no other drivers").isEqualTo(Bus.SATA);
+        assertThat(shop.machine().freeze()).isFalse();
 
         Files.writeString(folder.resolve("shop.mf"), "SHA256(shop-1.vmdk)= " + "0".repeat(64));
         Path changed = tar("changed.ova");
         Importer refusing = new Importer(changed, new Wishes("other", null, Map.of(), null, Map.of(), null, 0, true), SILENT);
         assertThatThrownBy(() -> refusing.bring(refusing.look(), node(changed), false))
                 .isInstanceOf(Failure.class).hasMessageContaining("shop-1.vmdk does not match its hash");
+    }
+
+    @Test
+    void aMachineOfProxmoxIsFrozenUnlessItRunsWindowsOrSaysNo() throws Exception {
+        assertThat(isFrozen("ostype: l26\nagent: 1")).isTrue();
+        assertThat(isFrozen("ostype: win11\nagent: 1")).isFalse();
+        assertThat(isFrozen("ostype: l26\nagent: 1,freeze-fs=0")).isFalse();
+        assertThat(isFrozen("ostype: l26\nagent: enabled=1,freeze-fs-on-backup=0")).isFalse();
+    }
+
+    private boolean isFrozen(String lines) throws Exception {
+        Path file = Files.writeString(folder.resolve("shop.conf"), lines + "\nscsi0: local:disk,format=raw\n");
+        Wishes wishes = new Wishes(null, null, Map.of("scsi0", disk), null, Map.of(), null, 0, false);
+        return accepted(new Importer(file, wishes, SILENT).look()).machine().freeze();
     }
 
     private String hash(String file) throws Exception {

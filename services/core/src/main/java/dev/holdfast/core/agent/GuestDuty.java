@@ -2,6 +2,7 @@ package dev.holdfast.core.agent;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
+import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
@@ -85,6 +86,16 @@ public final class GuestDuty {
     public GuestReport started(StartGuest order, long pid) {
         present = order;
         return new GuestReport.GuestStarted(guest, order.epoch(), node, incarnation, clock.get(), pid);
+    }
+
+    /** What the probe of the present run says; {@code silentFor} may be null. */
+    public GuestReport health(boolean answering, String detail, Duration silentFor) {
+        return new GuestReport.GuestHealth(guest, present.epoch(), node, incarnation, clock.get(), answering, detail, silentFor);
+    }
+
+    /** The present run does not answer its probe, and is alive. */
+    public GuestReport alive(LifeSign sign, String detail) {
+        return new GuestReport.GuestAlive(guest, present.epoch(), node, incarnation, clock.get(), sign, detail);
     }
 
     /** It was not even tried. Its floor has to be filed all the same: the order may be read again (rule R9). */

@@ -5,15 +5,23 @@ import java.time.Duration;
 /** What can happen to a guest that is being probed. */
 public sealed interface ProbeInput {
 
-    /** A probe that began at {@code begunAt}, on the same scale as the judge's now, has ended. */
-    record Probed(Duration begunAt, ProbeResult result) implements ProbeInput {
+    /**
+     * A probe has ended.
+     *
+     * @param weight the part of the probe's time in which Holdfast did not pause the guest, 0 to 1
+     */
+    record Probed(ProbeResult result, double weight) implements ProbeInput {
     }
 
-    /** The guest was paused for a snapshot: until it is thawed its silence means nothing. */
-    record Frozen() implements ProbeInput {
+    /** Holdfast has paused the guest for so long since the probe before. */
+    record Paused(Duration time) implements ProbeInput {
     }
 
-    /** The guest runs again, whether the snapshot was taken or dropped. */
-    record Thawed() implements ProbeInput {
+    /** The virtual machine was reset. */
+    record Reset() implements ProbeInput {
+    }
+
+    /** The virtual machine has read and written so many bytes since the last input of this kind. */
+    record DiskWork(long bytes) implements ProbeInput {
     }
 }

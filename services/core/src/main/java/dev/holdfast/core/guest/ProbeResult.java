@@ -9,7 +9,11 @@ public sealed interface ProbeResult {
     record Answering(Duration latency) implements ProbeResult {
     }
 
-    /** It did not; {@code reason} is one line for people, for example "no answer within 1 s". */
+    /** It did not, and a restart would not help: the guest is alive and refuses, or the node cannot ask it. */
+    record Refusing(String reason) implements ProbeResult {
+    }
+
+    /** It is silent, or says that it is not well; {@code reason} is one line for people. */
     record Failing(String reason) implements ProbeResult {
     }
 }

@@ -7,39 +7,41 @@ import java.time.Duration;
  * origin.
  *
  * @param phase     what the probes so far add up to
- * @param startedAt when the guest was started, moved on by the time it was frozen since
- * @param failures  failures since the last answer
- * @param frozenAt  when it was frozen; {@code null} while it runs
- * @param thawedAt  when it last was thawed, or startedAt: a probe begun before that does not count as a failure
+ * @param startedAt when the guest was started or reset, moved on by the time it was paused since
+ * @param refusals  refused probes since the last answer
+ * @param silence   since the last answer or refusal; {@code null} if no probe has failed since
  */
-public record ProbeState(Phase phase, Duration startedAt, int failures, Duration frozenAt, Duration thawedAt) {
+public record ProbeState(Phase phase, Duration startedAt, int refusals, Silence silence) {
 
     /** What a guest's probes add up to. */
     public enum Phase {
-        /** Started, has not answered yet. */
+        /** Started or reset, has not answered yet. */
         STARTING,
         /** Answers. */
         ANSWERING,
+        /** Is alive, and refuses the probe. */
+        REFUSING,
+        /** A virtual machine that is silent, and has time while it works its disks. */
+        WORKING,
         /** Has failed too often or for too long; it still may come back. */
         DOWN
     }
 
     /** A guest just started. */
     public static ProbeState startedAt(Duration now) {
-        return new ProbeState(Phase.STARTING, now, 0, null, now);
+        return new ProbeState(Phase.STARTING, now, 0, null);
     }
 
-    /** It is asked something else from now on: what it did not answer yet says nothing, as after a start. */
-    public ProbeState askedAnew(Duration now) {
-        return new ProbeState(Phase.STARTING, now, 0, frozenAt == null ? null : now, now);
+    ProbeState in(Phase next) {
+        return new ProbeState(next, startedAt, refusals, silence);
     }
 
-    /** Whether the guest is paused for a snapshot. */
-    public boolean frozen() {
-        return frozenAt != null;
+    ProbeState with(Silence next) {
+        return new ProbeState(phase, startedAt, refusals, next);
     }
 
-    ProbeState in(Phase next, int nextFailures) {
-        return new ProbeState(next, startedAt, nextFailures, frozenAt, thawedAt);
+    /** The silence that goes on, or else one that begins now. That of a starting guest began with its start. */
+    Silence silenceAt(Duration now) {
+        return silence != null ? silence : Silence.since(phase == Phase.STARTING ? startedAt : now);
     }
 }

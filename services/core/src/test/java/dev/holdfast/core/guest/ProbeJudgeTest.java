@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.ProbeState.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProbeJudgeTest {
@@ -13,7 +14,9 @@ class ProbeJudgeTest {
     private static final ProbeTiming TIMING =
             new ProbeTiming(Duration.ofSeconds(1), Duration.ofMillis(500), 3, Duration.ofSeconds(30));
 
-    private final ProbeJudge judge = new ProbeJudge(TIMING);
+    private static final ProbeResult SILENT = new ProbeResult.Failing("silent");
+
+    private ProbeJudge judge = new ProbeJudge(TIMING, false);
     private final List<ProbeNews> news = new ArrayList<>();
     private ProbeState state = ProbeState.startedAt(seconds(100));
 
@@ -24,7 +27,7 @@ class ProbeJudgeTest {
         failsAt(129);
         assertThat(state.phase()).isEqualTo(Phase.STARTING);
         failsAt(130);
-        assertThat(news).containsExactly(new ProbeNews.Down("no answer within 30 s (probe.startWithin): refused", 4));
+        assertThat(news).containsExactly(new ProbeNews.Down("no answer within 30 s (probe.startWithin): silent"));
     }
 
     @Test
@@ -53,7 +56,7 @@ class ProbeJudgeTest {
         assertThat(state.phase()).isEqualTo(Phase.ANSWERING);
         failsAt(107);
         failsAt(108);
-        assertThat(news).hasSize(2).last().isEqualTo(new ProbeNews.Down("refused", 3));
+        assertThat(news).hasSize(2).last().isEqualTo(new ProbeNews.Down("silent"));
     }
 
     @Test
@@ -64,36 +67,151 @@ class ProbeJudgeTest {
         failsAt(104);
         answersAt(105);
         assertThat(state.phase()).isEqualTo(Phase.ANSWERING);
-        assertThat(state.failures()).isZero();
+        assertThat(state.silence()).isNull();
         assertThat(news).hasSize(3);
     }
 
     @Test
-    void failuresOfProbesBegunBeforeTheThawAreNotCounted() {
+    void aGuestThatRefusesIsNeverDownUntilItFallsSilent() {
         answersAt(101);
-        input(new ProbeInput.Frozen(), 102);
-        probed(101, new ProbeResult.Failing("timeout"), 103);
-        input(new ProbeInput.Thawed(), 104);
-        probed(103, new ProbeResult.Failing("timeout"), 105);
-        assertThat(state.failures()).isZero();
-        probed(104, new ProbeResult.Failing("timeout"), 105);
-        assertThat(state.failures()).isEqualTo(1);
+        IntStream.range(102, 10_000).forEach(this::refusesAt);
+        assertThat(news).hasSize(2).last().isEqualTo(new ProbeNews.Refuses("login"));
+
+        IntStream.range(10_000, 10_003).forEach(this::failsAt);
+
+        assertThat(news).hasSize(3).last().isEqualTo(new ProbeNews.Down("silent"));
     }
 
     @Test
-    void aFrozenGuestIsNotProbed() {
-        input(new ProbeInput.Frozen(), 101);
-        assertThat(judge.untilNext(state)).isEmpty();
-        input(new ProbeInput.Thawed(), 102);
-        assertThat(judge.untilNext(state)).contains(Duration.ofMillis(100));
+    void aRefusalEndsAStartAtOnceAndAnAnswerEndsTheRefusal() {
+        refusesAt(101);
+        assertThat(judge.untilNext(state)).isEqualTo(seconds(1));
+        answersAt(102);
+
+        assertThat(news).hasExactlyElementsOfTypes(ProbeNews.Refuses.class, ProbeNews.Answers.class);
     }
 
     @Test
-    void timeSpentFrozenIsNotTakenFromTheTimeToStart() {
-        input(new ProbeInput.Frozen(), 101);
-        input(new ProbeInput.Frozen(), 102);
-        input(new ProbeInput.Thawed(), 121);
-        input(new ProbeInput.Thawed(), 125);
+    void singleRefusalsAreNoNewsAndBreakARowOfFailures() {
+        answersAt(101);
+        failsAt(102);
+        failsAt(103);
+        refusesAt(104);
+        failsAt(105);
+        failsAt(106);
+        answersAt(107);
+
+        assertThat(news).hasSize(1);
+    }
+
+    @Test
+    void aFailureCountsAsFarAsTheGuestWasNotPaused() {
+        answersAt(101);
+        IntStream.range(102, 200).forEach(second -> input(new ProbeInput.Probed(SILENT, 0), second));
+        IntStream.range(200, 205).forEach(second -> input(new ProbeInput.Probed(SILENT, 0.5), second));
+        assertThat(state.phase()).isEqualTo(Phase.ANSWERING);
+
+        input(new ProbeInput.Probed(SILENT, 0.5), 205);
+
+        assertThat(state.phase()).isEqualTo(Phase.DOWN);
+    }
+
+    @Test
+    void aSilentMachineIsReportedAtOnceAndDownWhenItsDisksWereIdle() {
+        aMachineAnswers();
+        silent(102, 131, 0);
+        assertThat(news).containsExactly(
+                new ProbeNews.Works("silent; it is restarted when its disks are idle for 30 s, or after 1 h"));
+
+        failsAt(132);
+
+        assertThat(news).last().isEqualTo(new ProbeNews.Down("silent; its disks were idle for 30 s"));
+    }
+
+    @Test
+    void aLongTimeToStartDoesNotKeepAFrozenMachineForMoreThanTwoMinutes() {
+        aMachineAnswers();
+        judge = new ProbeJudge(TIMING.after(5), true);
+
+        silent(102, 222, 0);
+
+        assertThat(news).last().isEqualTo(new ProbeNews.Down("silent; its disks were idle for 2 m"));
+    }
+
+    @Test
+    void aTrickleOfWritesIsNoWork() {
+        aMachineAnswers();
+
+        silent(102, 132, 1024);
+
+        assertThat(state.phase()).isEqualTo(Phase.DOWN);
+    }
+
+    @Test
+    void aMachineThatWorksItsDisksHasAnHour() {
+        aMachineAnswers();
+        silent(102, 3701, 4096);
+        assertThat(news).hasExactlyElementsOfTypes(ProbeNews.Works.class);
+
+        silent(3702, 3702, 4096);
+
+        assertThat(news).last().isEqualTo(new ProbeNews.Down("silent; it worked its disks, but was silent for 1 h"));
+    }
+
+    @Test
+    void aMachineThatChecksItsDisksMayStartForLongerThanItsTimeToStart() {
+        judge = new ProbeJudge(TIMING, true);
+
+        silent(101, 700, 1 << 20);
+        answersAt(701);
+
+        assertThat(news).hasExactlyElementsOfTypes(ProbeNews.Works.class, ProbeNews.Answers.class);
+    }
+
+    @Test
+    void aResetGivesTheTimeToStartAnew() {
+        aMachineAnswers();
+        silent(102, 130, 0);
+        input(new ProbeInput.Reset(), 131);
+        silent(131, 160, 0);
+        assertThat(news).hasExactlyElementsOfTypes(ProbeNews.Works.class, ProbeNews.Reboots.class);
+
+        failsAt(161);
+
+        assertThat(news).last().isEqualTo(
+                new ProbeNews.Down("no answer within 30 s (probe.startWithin): silent; its disks were idle for 30 s"));
+    }
+
+    @Test
+    void aBootLoopEndsButRebootsWithAnswersBetweenThemDoNot() {
+        aMachineAnswers();
+        for (int second = 102; second < 150; second++) {
+            input(new ProbeInput.Reset(), second);
+            answersAt(second);
+        }
+        IntStream.range(150, 160).forEach(second -> input(new ProbeInput.Reset(), second));
+        assertThat(news).noneMatch(ProbeNews.Down.class::isInstance);
+        news.clear();
+
+        IntStream.range(160, 200).forEach(second -> input(new ProbeInput.Reset(), second));
+
+        assertThat(news).containsExactly(new ProbeNews.Down("it rebooted more than 10 times without an answer"));
+    }
+
+    @Test
+    void timeSpentPausedIsNotTakenForIdleDisks() {
+        aMachineAnswers();
+        silent(102, 110, 0);
+        input(new ProbeInput.Paused(seconds(60)), 170);
+
+        silent(170, 191, 0);
+
+        assertThat(state.phase()).isEqualTo(Phase.WORKING);
+    }
+
+    @Test
+    void timeSpentPausedIsNotTakenFromTheTimeToStart() {
+        input(new ProbeInput.Paused(seconds(20)), 121);
         failsAt(131);
         assertThat(state.phase()).isEqualTo(Phase.STARTING);
         failsAt(150);
@@ -102,21 +220,34 @@ class ProbeJudgeTest {
 
     @Test
     void aStartingGuestIsProbedEagerlyAndARunningOneAtItsInterval() {
-        assertThat(judge.untilNext(state)).contains(Duration.ofMillis(100));
+        assertThat(judge.untilNext(state)).isEqualTo(Duration.ofMillis(100));
         answersAt(101);
-        assertThat(judge.untilNext(state)).contains(seconds(1));
+        assertThat(judge.untilNext(state)).isEqualTo(seconds(1));
+    }
+
+    private void aMachineAnswers() {
+        judge = new ProbeJudge(TIMING, true);
+        answersAt(101);
+        news.clear();
+    }
+
+    private void silent(int from, int to, long bytesPerSecond) {
+        for (int second = from; second <= to; second++) {
+            input(new ProbeInput.DiskWork(bytesPerSecond), second);
+            failsAt(second);
+        }
     }
 
     private void answersAt(int second) {
-        probed(second, new ProbeResult.Answering(Duration.ofMillis(5)), second);
+        input(new ProbeInput.Probed(new ProbeResult.Answering(Duration.ofMillis(5)), 1), second);
+    }
+
+    private void refusesAt(int second) {
+        input(new ProbeInput.Probed(new ProbeResult.Refusing("login"), 1), second);
     }
 
     private void failsAt(int second) {
-        probed(second, new ProbeResult.Failing("refused"), second);
-    }
-
-    private void probed(int begun, ProbeResult result, int second) {
-        input(new ProbeInput.Probed(seconds(begun), result), second);
+        input(new ProbeInput.Probed(SILENT, 1), second);
     }
 
     private void input(ProbeInput input, int second) {

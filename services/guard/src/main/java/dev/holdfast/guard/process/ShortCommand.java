@@ -24,6 +24,20 @@ public final class ShortCommand {
     private static final boolean OWN_SESSION =
             List.of("/usr/bin/setsid", "/bin/setsid").stream().anyMatch(tool -> Files.isExecutable(Path.of(tool)));
 
+    /**
+     * Why a command failed.
+     *
+     * @param status its exit status; {@link #NOT_FOUND} also if it could not be started, and -1 if it was killed
+     */
+    public record Failure(int status, String reason) {
+
+        /** As shells, setsid and setpriv end when they find the program and cannot execute it. */
+        public static final int NOT_EXECUTABLE = 126;
+
+        /** As they end when they do not find it. */
+        public static final int NOT_FOUND = 127;
+    }
+
     private ShortCommand() {}
 
     /**
@@ -35,6 +49,12 @@ public final class ShortCommand {
      */
     public static Optional<String> run(
             String name, Account account, List<String> command, Map<String, String> environment, Duration timeout) {
+        return failure(name, account, command, environment, timeout).map(Failure::reason);
+    }
+
+    /** As {@link #run}, with the exit status. */
+    public static Optional<Failure> failure(
+            String name, Account account, List<String> command, Map<String, String> environment, Duration timeout) {
         ProcessBuilder builder = new ProcessBuilder(wrapped(account, command)).redirectErrorStream(true);
         GuestSecrets secrets = new GuestSecrets();
         Process process;
@@ -43,13 +63,13 @@ public final class ShortCommand {
             process = builder.start();
             process.getOutputStream().close();
         } catch (IOException notStarted) {
-            return Optional.of(name + " cannot be run: " + notStarted.getMessage());
+            return Optional.of(new Failure(Failure.NOT_FOUND, name + " cannot be run: " + notStarted.getMessage()));
         }
         StringBuilder output = new StringBuilder();
         Thread reader = Thread.ofVirtual().start(() -> read(process.getInputStream(), output));
         try {
             if (!process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                return Optional.of(name + " took longer than " + timeout.toMillis() + " ms and was killed");
+                return Optional.of(new Failure(-1, name + " took longer than " + timeout.toMillis() + " ms and was killed"));
             }
             if (process.exitValue() == 0) {
                 return Optional.empty();
@@ -57,10 +77,11 @@ public final class ShortCommand {
             // Its output ends when nobody has the pipe any more.
             endSession(process);
             reader.join(LAST_WORDS);
-            return Optional.of(name + " ended with status " + process.exitValue() + secrets.masked(lastLine(output)));
+            int status = process.exitValue();
+            return Optional.of(new Failure(status, name + " ended with status " + status + secrets.masked(lastLine(output))));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return Optional.of(name + " was interrupted");
+            return Optional.of(new Failure(-1, name + " was interrupted"));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();

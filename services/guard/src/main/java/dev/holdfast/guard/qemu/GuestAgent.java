@@ -14,7 +14,17 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class GuestAgent {
 
+    /** An agent that is there says that at once. */
+    private static final Duration STATUS_WITHIN = Duration.ofSeconds(5);
+
     private final Path socket;
+
+    /** The agent has answered with an error. */
+    public static final class Refused extends IOException {
+        private Refused(String reason) {
+            super("guest agent: " + reason);
+        }
+    }
 
     public GuestAgent(MachineSockets sockets) {
         this.socket = sockets.agent();
@@ -31,8 +41,14 @@ public final class GuestAgent {
 
     /** Has the machine's file systems written and held, within that time; nothing is held if this fails. */
     public void freeze(Duration within) throws IOException {
+        freeze(within, () -> { });
+    }
+
+    /** @param begins is run when the agent has shown that it is there, right before it is told to freeze */
+    public void freeze(Duration within, Runnable begins) throws IOException {
         // An agent that does not answer is told nothing more: it would do that whenever it wakes, and nobody would release them.
-        thawIfFrozen(within);
+        thawIfFrozen(within.compareTo(STATUS_WITHIN) < 0 ? within : STATUS_WITHIN);
+        begins.run();
         try {
             within(within, () -> ask("guest-fsfreeze-freeze"));
         } catch (IOException failed) {
@@ -85,7 +101,7 @@ public final class GuestAgent {
             }
             QemuMessage answer = next(agent);
             if (answer.error().isPresent()) {
-                throw new IOException("guest agent: " + answer.error().get());
+                throw new Refused(answer.error().get());
             }
             return answer;
         } catch (ClosedByInterruptException late) {

@@ -24,11 +24,12 @@ public final class Monitor implements Closeable {
         }
     }
 
-    /** Hands on every event, every refusal, and what QEMU is doing at first; returns once it has ended. */
+    /** Hands on every event, every refusal, and the answers to what is asked here; returns once it has ended. */
     public void follow(Consumer<QemuMessage> listener) {
         try {
             for (QemuMessage message = qemu.read(); message != null; message = qemu.read()) {
-                if (message.event().isPresent() || message.error().isPresent() || message.text("status").isPresent()) {
+                if (message.event().isPresent() || message.error().isPresent() || message.text("status").isPresent()
+                        || message.number("rd_bytes").isPresent()) {
                     listener.accept(message);
                 }
             }
@@ -40,6 +41,11 @@ public final class Monitor implements Closeable {
     /** Has it say what the machine is doing. */
     public void askStatus() throws IOException {
         qemu.write("{\"execute\":\"query-status\"}");
+    }
+
+    /** Has it say how much the machine has read and written. */
+    public void askDiskCounters() throws IOException {
+        qemu.write("{\"execute\":\"query-blockstats\"}");
     }
 
     /** Presses the power button. */

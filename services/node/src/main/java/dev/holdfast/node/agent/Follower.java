@@ -41,9 +41,6 @@ public final class Follower implements AutoCloseable {
         /** News of the guard: nothing of the guest is left. */
         default void guestExited(Reply.GuestExited news) {}
 
-        /** News of the guard: a frozen guest runs on. */
-        default void thawed(String guest) {}
-
         /** The node is being stopped: ends all guests, and returns when they are dead and the log knows. */
         default void endGuests(String why) throws InterruptedException {}
 
@@ -183,14 +180,6 @@ public final class Follower implements AutoCloseable {
             Work at = work;
             if (at != null) {
                 at.guestExited(news);
-            }
-        }
-
-        @Override
-        public void thawed(Reply.Thawed news) {
-            Work at = work;
-            if (at != null) {
-                at.thawed(news.guest());
             }
         }
 

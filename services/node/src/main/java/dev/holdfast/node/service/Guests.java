@@ -150,11 +150,6 @@ final class Guests implements Follower.Service {
         }
 
         @Override
-        public void thawed(String guest) {
-            service.thawed(guest);
-        }
-
-        @Override
         public void endGuests(String why) throws InterruptedException {
             service.stopAll(why);
         }

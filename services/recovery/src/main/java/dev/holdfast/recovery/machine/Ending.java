@@ -17,6 +17,11 @@ final class Ending {
         }
     }
 
+    /** Whether its system switched it off in order. One that panics may switch it off, too. */
+    boolean isShutdown() {
+        return !panicked && shutdown.equals("guest-shutdown");
+    }
+
     /** @param exit of QEMU; {@code null} if it is not known */
     String text(Exit exit) {
         String process = exit == null ? "" : " (QEMU: " + exit + ")";

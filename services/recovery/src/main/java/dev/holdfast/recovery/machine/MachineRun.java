@@ -3,12 +3,14 @@ package dev.holdfast.recovery.machine;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.qemu.GuestAgent;
 import dev.holdfast.guard.qemu.MachineSockets;
 import dev.holdfast.guard.qemu.Monitor;
 import dev.holdfast.guard.qemu.QemuMessage;
 import dev.holdfast.recovery.StartedProgram;
+import dev.holdfast.recovery.probe.MachineSigns;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,12 +19,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * One run of a virtual machine, followed over QMP from its start to its end: nearly every end has exit code 0, only QEMU's
  * events tell them apart.
  */
-public final class MachineRun implements StartedProgram {
+public final class MachineRun implements StartedProgram, MachineSigns {
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineRun.class);
 
@@ -47,6 +51,9 @@ public final class MachineRun implements StartedProgram {
     private static final long SAVED_PER_SECOND = 100L << 20;
     private static final Duration SAVING_ENDS = Duration.ofSeconds(5);
     private static final Duration AGENT_ANSWERS = Duration.ofSeconds(30);
+
+    /** The firmware resets a machine once more when it reboots. */
+    private static final Duration SAME_RESET = Duration.ofSeconds(2);
 
     private static final String SAVED = "completed";
     private static final Set<String> ENDS_SAVING = Set.of(SAVED, "failed", "cancelled");
@@ -65,6 +72,10 @@ public final class MachineRun implements StartedProgram {
     private final FullDisk disk;
     private volatile String asked;
     private volatile boolean announced;
+    private final DiskCounters counters = new DiskCounters();
+    private final long followedAt = System.nanoTime();
+    private final AtomicInteger resets = new AtomicInteger();
+    private long resetAt = followedAt - SAME_RESET.toNanos();
 
     /** Begins to follow one that boots, or has been running; it need not be there yet. */
     public MachineRun(String guest, MachineSockets sockets) {
@@ -119,8 +130,9 @@ public final class MachineRun implements StartedProgram {
             message.text("status").ifPresent(this::found);
         }
         ending.hear(message);
+        counters.hear(message);
         switch (message.event().orElse("")) {
-            case "RESET" -> LOG.info("{} restarts inside: {}", guest, message.text("reason").orElse(""));
+            case "RESET" -> reset(message.text("reason").orElse(""));
             case "BLOCK_IO_ERROR" -> message.text("action").filter("stop"::equals).ifPresent(held -> disk.held());
             case "MIGRATION" -> {
                 message.text("status").filter(ENDS_SAVING::contains).ifPresent(saving::complete);
@@ -138,6 +150,31 @@ public final class MachineRun implements StartedProgram {
             }
             default -> { }
         }
+    }
+
+    private void reset(String reason) {
+        if (System.nanoTime() - resetAt >= SAME_RESET.toNanos()) {
+            resetAt = System.nanoTime();
+            resets.incrementAndGet();
+            LOG.info("{} restarts inside: {}", guest, reason);
+        }
+    }
+
+    @Override
+    public int resets() {
+        return resets.get();
+    }
+
+    @Override
+    public boolean isMoving() {
+        return awaitsMemory && left(followedAt, PauseLog.LONGEST) > 0;
+    }
+
+    @Override
+    public OptionalLong diskBytes() throws InterruptedException {
+        return monitor == null
+                ? OptionalLong.empty()
+                : counters.read(() -> tell("a question", Monitor::askDiskCounters));
     }
 
     /** What it was doing when this began to follow it: whoever did so before may have ended in the middle of a move. */
@@ -296,6 +333,11 @@ public final class MachineRun implements StartedProgram {
         return awaitsMemory
                 ? "its saved memory was not restored, so it boots next" + (exit == null ? "" : " (QEMU: " + exit + ")")
                 : ending.text(exit);
+    }
+
+    @Override
+    public boolean hasShutDown(Exit exit) {
+        return ending.isShutdown();
     }
 
     @Override

@@ -1,15 +1,16 @@
 package dev.holdfast.recovery.probe;
 
+import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.guard.process.Account;
 import dev.holdfast.guard.process.AccountLookup;
 import dev.holdfast.guard.process.ShortCommand;
+import dev.holdfast.guard.process.ShortCommand.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Answered when a program of this node, run as the guest's user, ends with status 0. */
@@ -17,6 +18,9 @@ final class CommandQuestion implements Callable<Void> {
 
     /** The deadline of the probe ends it before: this is for one that nobody waits for any more. */
     private static final Duration LONGEST = Duration.ofMinutes(2);
+
+    /** EX_NOPERM of sysexits.h: with it a script says that the guest is alive and refuses. */
+    private static final int REFUSED = 77;
 
     private final List<String> command;
     private final Map<String, String> environment;
@@ -33,19 +37,31 @@ final class CommandQuestion implements Callable<Void> {
 
     @Override
     public Void call() throws IOException {
-        // Asked once for each start of the guest: the answers may come from a slow directory service.
+        try {
+            lookUpAccount();
+        } catch (IOException | InvalidGuestSpec unknown) {
+            throw Refused.notAsked(unknown.getMessage());
+        }
+        Map<String, String> all = new HashMap<>(ofAccount);
+        all.putAll(environment);
+        Failure failure = ShortCommand.failure(command.getFirst(), account, command, all, LONGEST).orElse(null);
+        if (failure != null) {
+            throw switch (failure.status()) {
+                case REFUSED -> new Refused(failure.reason());
+                case Failure.NOT_EXECUTABLE, Failure.NOT_FOUND -> Refused.notAsked(failure.reason());
+                default -> new IOException(failure.reason());
+            };
+        }
+        return null;
+    }
+
+    /** Once for each start of the guest: the answers may come from a slow directory service. */
+    private void lookUpAccount() throws IOException {
         if (runAs != null && ofAccount.isEmpty()) {
             ofAccount = AccountLookup.environment(runAs);
         }
         if (runAs != null && account == null) {
             account = AccountLookup.of(runAs);
         }
-        Map<String, String> all = new HashMap<>(ofAccount);
-        all.putAll(environment);
-        Optional<String> failure = ShortCommand.run(command.getFirst(), account, command, all, LONGEST);
-        if (failure.isPresent()) {
-            throw new IOException(failure.get());
-        }
-        return null;
     }
 }

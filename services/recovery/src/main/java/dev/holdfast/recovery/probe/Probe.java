@@ -45,18 +45,24 @@ public final class Probe {
                     sql.password(), sql.query());
             case ProbeSpec.Command command -> new CommandQuestion(
                     values.command("probe.command", command.command()), environment(spec, values), spec.runAs());
-            case ProbeSpec.Agent _ -> () -> {
-                new GuestAgent(sockets).ping();
-                return null;
-            };
+            case ProbeSpec.Agent _ -> () -> ping(new GuestAgent(sockets));
         };
         return new Probe(spec.name(), question, spec.probe().timing().timeout());
     }
 
-    /** One that never gets an answer. */
+    private static Void ping(GuestAgent agent) throws IOException {
+        try {
+            agent.ping();
+            return null;
+        } catch (GuestAgent.Refused refused) {
+            throw new Refused(refused.getMessage());
+        }
+    }
+
+    /** One that cannot be asked. */
     static Probe unusable(GuestSpec spec, InvalidGuestSpec why) {
         return new Probe(spec.name(), () -> {
-            throw new IOException(why.getMessage());
+            throw Refused.notAsked(why.getMessage());
         }, spec.probe().timing().timeout());
     }
 
@@ -73,7 +79,8 @@ public final class Probe {
         } catch (TimeoutException late) {
             return new ProbeResult.Failing("no answer within %d ms".formatted(timeout.toMillis()));
         } catch (ExecutionException failed) {
-            return new ProbeResult.Failing(oneLine(failed.getCause()));
+            String reason = oneLine(failed.getCause());
+            return failed.getCause() instanceof Refused ? new ProbeResult.Refusing(reason) : new ProbeResult.Failing(reason);
         }
     }
 

@@ -5,10 +5,9 @@ import dev.holdfast.core.guest.ProbeJudge;
 import dev.holdfast.core.guest.ProbeNews;
 import dev.holdfast.core.guest.ProbeResult;
 import dev.holdfast.core.guest.ProbeState;
+import dev.holdfast.guard.client.PauseLog;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -23,10 +22,9 @@ public final class ProbeLoop implements AutoCloseable {
 
     private final Supplier<PresentProbe.Asking> present;
     private final Consumer<ProbeNews> listener;
+    private final Circumstances circumstances;
     private final Thread thread;
     private final long origin = System.nanoTime();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private PresentProbe.Asking asking;
     private ProbeState state = ProbeState.startedAt(Duration.ZERO);
     private boolean answering;
@@ -36,36 +34,20 @@ public final class ProbeLoop implements AutoCloseable {
      * Begins to probe at once.
      *
      * @param present how the guest is to be asked now
+     * @param machine null for a program
      * @param listener gets each transition, in order, on the loop's thread; while it works nothing is probed
      */
-    public ProbeLoop(String guest, Supplier<PresentProbe.Asking> present, Consumer<ProbeNews> listener) {
+    public ProbeLoop(
+            String guest, Supplier<PresentProbe.Asking> present, PauseLog pauses, MachineSigns machine,
+            Consumer<ProbeNews> listener) {
+        this.circumstances = new Circumstances(pauses, machine);
         this.present = present;
         this.asking = present.get();
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("probe-loop-" + guest).start(this::run);
     }
 
-    /** To be called before the guest is paused for a snapshot: its silence does not count until {@link #thawed}. */
-    public void frozen() {
-        enter(new ProbeInput.Frozen());
-    }
-
-    /** The guest runs again. */
-    public void thawed() {
-        enter(new ProbeInput.Thawed());
-    }
-
-    /** What is known now. */
-    public ProbeState state() {
-        lock.lock();
-        try {
-            return state;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** How long ago the guest answered last; empty if it never did. */
+    /** How long ago the guest answered or refused last; empty if it never did. */
     public Optional<Duration> silentFor() {
         return Optional.ofNullable(answeredAt).map(at -> now().minus(at));
     }
@@ -91,14 +73,29 @@ public final class ProbeLoop implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 Duration begun = now();
-                ProbeResult result = asking.probe().ask();
-                answeredAt = result instanceof ProbeResult.Answering ? now() : answeredAt;
-                enter(new ProbeInput.Probed(begun, result)).ifPresent(this::tell);
-                awaitNext(begun);
+                awaitNext(begun.plus(probe(begun)));
             }
         } catch (InterruptedException closed) {
             // The guest was stopped.
         }
+    }
+
+    /** Returns the time from this probe's beginning to the next one's. */
+    private Duration probe(Duration begun) throws InterruptedException {
+        ProbeJudge judge = new ProbeJudge(asking.timing(), circumstances.isOfMachine());
+        circumstances.probeBegins();
+        ProbeResult result = asking.probe().ask();
+        Duration ended = now();
+        answeredAt = result instanceof ProbeResult.Failing ? answeredAt : ended;
+        boolean counted = true;
+        for (ProbeInput input : circumstances.of(result, origin + begun.toNanos(), origin + ended.toNanos())) {
+            ProbeJudge.Step step = judge.judge(state, input, ended);
+            state = step.state();
+            step.news().ifPresent(this::tell);
+            counted = !(input instanceof ProbeInput.Probed probed) || probed.weight() > 0;
+        }
+        // With the interval of the snapshots, every probe could fall into a pause.
+        return counted ? judge.untilNext(state) : ProbeJudge.EAGER;
     }
 
     /** That it answers a changed probe, too, is no news. */
@@ -110,31 +107,13 @@ public final class ProbeLoop implements AutoCloseable {
         answering = answers;
     }
 
-    private Optional<ProbeNews> enter(ProbeInput input) {
-        lock.lock();
-        try {
-            ProbeJudge.Step step = new ProbeJudge(asking.timing()).judge(state, input, now());
-            state = step.state();
-            changed.signalAll();
-            return step.news();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void awaitNext(Duration begun) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (!isAskedAnew()) {
-                Optional<Duration> pause = new ProbeJudge(asking.timing()).untilNext(state);
-                long nanos = pause.isEmpty() ? Long.MAX_VALUE : begun.plus(pause.get()).minus(now()).toNanos();
-                if (nanos <= 0) {
-                    return;
-                }
-                changed.awaitNanos(Math.min(nanos, LOOK.toNanos()));
+    private void awaitNext(Duration due) throws InterruptedException {
+        while (!isAskedAnew()) {
+            long nanos = due.minus(now()).toNanos();
+            if (nanos <= 0) {
+                return;
             }
-        } finally {
-            lock.unlock();
+            Thread.sleep(Duration.ofNanos(Math.min(nanos, LOOK.toNanos())));
         }
     }
 
@@ -148,8 +127,8 @@ public final class ProbeLoop implements AutoCloseable {
             return false;
         }
         asking = now;
-        state = state.askedAnew(now());
-        return !state.frozen();
+        state = ProbeState.startedAt(now());
+        return true;
     }
 
     private Duration now() {

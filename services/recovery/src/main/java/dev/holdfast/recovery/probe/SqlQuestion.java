@@ -19,14 +19,36 @@ record SqlQuestion(String url, String user, String password, String query) imple
             login.setProperty("user", user);
         }
         if (password != null) {
-            login.setProperty("password", secrets.value("probe.password", password));
+            try {
+                login.setProperty("password", secrets.value("probe.password", password));
+            } catch (IOException missing) {
+                // A database that hangs does not even refuse a login without a password.
+                tryLogin(login, secrets);
+                throw Refused.notAsked(missing.getMessage());
+            }
         }
+        return ask(login, secrets);
+    }
+
+    private void tryLogin(Properties login, GuestSecrets secrets) throws SQLException {
+        try {
+            ask(login, secrets);
+        } catch (Refused expected) {
+            // It is alive.
+        }
+    }
+
+    private Void ask(Properties login, GuestSecrets secrets) throws SQLException, Refused {
         try (var connection = DriverManager.getConnection(SqlUrls.forDriver(url), login);
                 var statement = connection.createStatement()) {
             statement.execute(query);
             return null;
         } catch (SQLException failed) {
-            throw failed.getMessage() == null ? failed : new SQLException(secrets.masked(failed.getMessage()));
+            String reason = failed.getMessage() == null ? failed.toString() : secrets.masked(failed.getMessage());
+            if (SqlRefusals.isRefusal(failed)) {
+                throw new Refused(reason);
+            }
+            throw new SQLException(reason);
         }
     }
 

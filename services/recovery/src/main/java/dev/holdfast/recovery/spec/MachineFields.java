@@ -39,6 +39,7 @@ final class MachineFields {
                 .filter(Objects::nonNull)
                 .toList();
         boolean agent = fields.flag("agent", false);
+        boolean freeze = fields.flag("freeze", true);
         var clock = fields.choice("clock", MachineSpec.HardwareClock.class, MachineSpec.HardwareClock.UTC);
         if (memory == null) {
             fields.refuse("memory", null, "must be given, for example 2GiB");
@@ -47,7 +48,7 @@ final class MachineFields {
         return memory == null
                 ? Optional.empty()
                 : problems.collect(FIELD, () -> new MachineSpec(
-                        memory, cpus, cpu, type, firmware, disks, network, agent, clock, accelerator));
+                        memory, cpus, cpu, type, firmware, disks, network, agent, clock, accelerator, freeze));
     }
 
     /** A stand-in if it was refused: a machine without any disk would be refused for that, too. */

@@ -23,6 +23,8 @@ final class MachineText {
         fields.put("disks", machine.disks().stream().map(MachineText::disk).toList());
         fields.put("network", machine.network().stream().map(MachineText::card).toList());
         fields.put("agent", machine.agent());
+        // Only where it is set: earlier releases read this text in backups.
+        putIfGiven(fields, "freeze", machine.freeze() ? null : false);
         fields.put("clock", lower(machine.clock()));
         fields.put("accelerator", lower(machine.accelerator()));
         return fields;

@@ -8,6 +8,8 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.Placeholders;
+import dev.holdfast.core.guest.ProbeNews;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
@@ -15,19 +17,28 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.qemu.GuestAgent;
 import dev.holdfast.guard.qemu.MachineSockets;
+import dev.holdfast.recovery.probe.PresentProbe;
+import dev.holdfast.recovery.probe.ProbeLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -56,6 +67,8 @@ class MachineRunTest {
     private int port;
     private Process qemu;
     private MachineRun run;
+    private PauseLog pauses;
+    private final BlockingQueue<ProbeNews> news = new LinkedBlockingQueue<>();
 
     @BeforeAll
     static void makeImage() throws IOException, InterruptedException {
@@ -85,6 +98,7 @@ class MachineRunTest {
         qemu = new ProcessBuilder(program.command()).redirectErrorStream(true)
                 .redirectOutput(node.resolve("qemu.log").toFile()).start();
         run = new MachineRun("shop", sockets);
+        pauses = new PauseLog(node, "shop", 1);
     }
 
     @AfterEach
@@ -132,17 +146,63 @@ class MachineRunTest {
 
     @Test
     void aCrashInsideIsToldFromAShutdownAndARebootIsNeither() throws Exception {
-        awaitAnswer();
-        ask("do?reboot");
-        awaitSilence();
-        awaitAnswer();
-        assertThat(qemu.isAlive()).isTrue();
+        try (ProbeLoop _ = probing(BOOTS_WITHIN)) {
+            assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
+            ask("do?reboot");
+            // Its server may be gone before the reset.
+            ProbeNews first = next();
+            assertThat(first instanceof ProbeNews.Works ? next() : first).isInstanceOf(ProbeNews.Reboots.class);
+            assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
+        }
+        assertThat(run.resets()).isOne();
 
         ask("do?panic");
 
         assertThat(qemu.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(run.ending(Exit.ofShellStatus(qemu.exitValue())))
                 .isEqualTo("its operating system crashed (kernel panic) (QEMU: exit code 0)");
+        assertThat(run.hasShutDown(Exit.ofShellStatus(qemu.exitValue()))).isFalse();
+    }
+
+    @Test
+    void aSilentMachineHasTimeWhileItWritesAndNotForWhatOurFreezesWrite() throws Exception {
+        awaitAnswer();
+        try (ProbeLoop _ = probing(Duration.ofSeconds(4));
+                SocketChannel serial = SocketChannel.open(UnixDomainSocketAddress.of(sockets.serial()))) {
+            assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
+
+            serial.write(StandardCharsets.UTF_8.encode("killall httpd; for i in $(seq 16); do dd if=/dev/zero of=/disk/update"
+                    + " bs=64k count=1 conv=fsync; sleep 0.4; done 2> /dev/null; httpd -h /disk/www\n"));
+            assertThat(next()).isInstanceOf(ProbeNews.Works.class);
+            assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
+
+            serial.write(StandardCharsets.UTF_8.encode("sync; killall httpd\n"));
+            assertThat(next()).isInstanceOf(ProbeNews.Works.class);
+            for (int freezes = 0; freezes < 30 && news.isEmpty(); freezes++) {
+                freezeAndThaw();
+                Thread.sleep(1500);
+            }
+            assertThat(news.poll()).isInstanceOfSatisfying(
+                    ProbeNews.Down.class, down -> assertThat(down.reason()).endsWith("its disks were idle for 4 s"));
+        }
+    }
+
+    private void freezeAndThaw() throws IOException {
+        PauseLog.Entry pause = pauses.begin();
+        new GuestAgent(sockets).freeze(Duration.ofSeconds(30));
+        new GuestAgent(sockets).thaw(Duration.ofSeconds(30));
+        pause.end();
+    }
+
+    private ProbeLoop probing(Duration startWithin) {
+        ProbeTiming timing = new ProbeTiming(Duration.ofMillis(200), Duration.ofSeconds(2), 2, startWithin);
+        Placeholders values = new Placeholders("shop", "/", ADDRESS, port, "a", 1, "java", "lib");
+        GuestSpec probed = spec().probed(new ProbeSpec.Http("/", 200, 399, timing));
+        return new ProbeLoop("shop", new PresentProbe(probed, values, sockets, Optional::empty), pauses, run, news::add);
+    }
+
+    private ProbeNews next() throws InterruptedException {
+        return news.poll(BOOTS_WITHIN.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Test
@@ -152,6 +212,7 @@ class MachineRunTest {
 
         assertThat(qemu.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(run.ending(Exit.ofShellStatus(qemu.exitValue()))).startsWith("it was shut down from inside");
+        assertThat(run.hasShutDown(Exit.ofShellStatus(qemu.exitValue()))).isTrue();
     }
 
     private Answer<Exit> kill(Duration grace) {
@@ -177,16 +238,8 @@ class MachineRunTest {
     }
 
     private void awaitAnswer() throws InterruptedException {
-        await(true);
-    }
-
-    private void awaitSilence() throws InterruptedException {
-        await(false);
-    }
-
-    private void await(boolean answering) throws InterruptedException {
         long end = System.nanoTime() + BOOTS_WITHIN.toNanos();
-        while (answers() != answering) {
+        while (!answers()) {
             if (!qemu.isAlive() || System.nanoTime() > end) {
                 throw new AssertionError("QEMU " + (qemu.isAlive() ? "runs" : "ended") + ": " + said());
             }

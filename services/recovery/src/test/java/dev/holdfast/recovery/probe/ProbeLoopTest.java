@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.guest.ProbeNews;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.guard.client.PauseLog;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -15,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ProbeLoopTest {
 
@@ -22,6 +25,9 @@ class ProbeLoopTest {
             new ProbeTiming(Duration.ofMillis(100), Duration.ofSeconds(10), 2, Duration.ofMinutes(1));
 
     private final BlockingQueue<ProbeNews> news = new LinkedBlockingQueue<>();
+
+    @TempDir
+    private Path run;
 
     @Test
     void aGuestIsReportedWhenItAnswersWhenItIsDownAndWhenItIsBack() throws Exception {
@@ -37,7 +43,6 @@ class ProbeLoopTest {
                 assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
                 assertThat(again.isBound()).isTrue();
             }
-            assertThat(loop.state()).isNotNull();
         }
     }
 
@@ -46,11 +51,12 @@ class ProbeLoopTest {
         ServerSocket guest = listen(0);
         try (ProbeLoop loop = loop(guest.getLocalPort())) {
             assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
-            loop.frozen();
+            PauseLog.Entry pause = pauses().begin();
             guest.close();
             assertThat(news.poll(700, TimeUnit.MILLISECONDS)).isNull();
-            loop.thawed();
+            pause.end();
             assertThat(next()).isInstanceOf(ProbeNews.Down.class);
+            assertThat(loop.silentFor()).isPresent();
         }
     }
 
@@ -70,19 +76,23 @@ class ProbeLoopTest {
         try (ServerSocket guest = listen(0)) {
             int port = guest.getLocalPort();
             AtomicReference<PresentProbe.Asking> present = new AtomicReference<>(asking(new ProbeSpec.Tcp(seldom), port));
-            try (ProbeLoop loop = new ProbeLoop("g", present::get, news::add)) {
+            try (ProbeLoop loop = new ProbeLoop("g", present::get, pauses(), null, news::add)) {
                 assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
                 present.set(asking(new ProbeSpec.Command(List.of("false"), seldom), port));
                 assertThat(next()).isInstanceOfSatisfying(ProbeNews.Down.class, down ->
                         assertThat(down.reason()).isEqualTo("no answer within 1 s (probe.startWithin): false ended with status 1"));
-                assertThat(loop.state().failures()).isPositive();
+                assertThat(loop.silentFor()).isPresent();
             }
         }
     }
 
     private ProbeLoop loop(int port) {
         PresentProbe.Asking asking = asking(new ProbeSpec.Tcp(QUICK), port);
-        return new ProbeLoop("g", () -> asking, news::add);
+        return new ProbeLoop("g", () -> asking, pauses(), null, news::add);
+    }
+
+    private PauseLog pauses() {
+        return new PauseLog(run, "g", 1);
     }
 
     private static PresentProbe.Asking asking(ProbeSpec spec, int port) {

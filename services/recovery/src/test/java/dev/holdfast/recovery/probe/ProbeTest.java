@@ -2,6 +2,7 @@ package dev.holdfast.recovery.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.core.guest.GuestSpec;
@@ -47,6 +48,8 @@ class ProbeTest {
         assertThat(reason(probe(new ProbeSpec.Tcp(PATIENT), port))).contains("refused");
         assertThat(reason(probe(new ProbeSpec.Http("/", 200, 299, PATIENT), port))).contains("refused");
         assertThat(reason(probe(new ProbeSpec.Sql(URL, "shop", "shop", "VALUES 1", PATIENT), port))).isNotEmpty();
+        assertThat(reason(probe(new ProbeSpec.Sql(URL, "shop", "secret-file:/no/such/secret", "VALUES 1", PATIENT), port)))
+                .as("a dead database is found without its password").contains("refused");
     }
 
     @Test
@@ -64,6 +67,10 @@ class ProbeTest {
             exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/shop-db") ? 204 : 503, -1);
             exchange.close();
         });
+        server.createContext("/status/", exchange -> {
+            exchange.sendResponseHeaders(Integer.parseInt(exchange.getRequestURI().getPath().substring(8)), -1);
+            exchange.close();
+        });
         server.start();
         try {
             int port = server.getAddress().getPort();
@@ -71,13 +78,19 @@ class ProbeTest {
                     .isInstanceOf(ProbeResult.Answering.class);
             assertThat(reason(probe(new ProbeSpec.Http("/x", 200, 299, PATIENT), port)))
                     .isEqualTo("status 503, expected 200 to 299");
+            for (int status : List.of(401, 403, 429)) {
+                assertThat(refusal(probe(new ProbeSpec.Http("/status/" + status, 200, 299, PATIENT), port)))
+                        .startsWith("status " + status);
+            }
+            assertThat(probe(new ProbeSpec.Http("/status/401", 200, 499, PATIENT), port).ask())
+                    .isInstanceOf(ProbeResult.Answering.class);
         } finally {
             server.stop(0);
         }
     }
 
     @Test
-    void aDatabaseThatReturnsARowAnswersAndAWrongQueryOrPasswordDoesNot() throws Exception {
+    void aDatabaseThatReturnsARowAnswersAndRefusesAWrongQueryOrPassword() throws Exception {
         Server database = new Server();
         database.setSilent(true);
         database.setLogWriter(null);
@@ -94,11 +107,15 @@ class ProbeTest {
         try {
             assertThat(probe(new ProbeSpec.Sql(URL, "shop", "shop", "VALUES 1", PATIENT), port).ask())
                     .isInstanceOf(ProbeResult.Answering.class);
-            assertThat(reason(probe(new ProbeSpec.Sql(URL, "shop", "shop", "SELECT 1 FROM nothing", PATIENT), port)))
+            assertThat(refusal(probe(new ProbeSpec.Sql(URL, "shop", "shop", "SELECT 1 FROM nothing", PATIENT), port)))
                     .contains("NOTHING");
-            assertThat(reason(probe(new ProbeSpec.Sql(URL, "shop", "wrong", "VALUES 1", PATIENT), port)))
+            assertThat(refusal(probe(new ProbeSpec.Sql(URL, "shop", "wrong", "VALUES 1", PATIENT), port)))
                     .contains("invalid authorization");
-            assertThat(reason(probe(new ProbeSpec.Sql("jdbc:nobody:x", null, null, "VALUES 1", PATIENT), port)))
+            assertThat(refusal(probe(new ProbeSpec.Sql(URL + "2", "shop", "shop", "VALUES 1", PATIENT), port)))
+                    .contains("alias does not exist");
+            assertThat(refusal(probe(new ProbeSpec.Sql(URL, "shop", "secret-file:/no/such/secret", "VALUES 1", PATIENT), port)))
+                    .startsWith("the probe cannot run on this node: probe.password");
+            assertThat(refusal(probe(new ProbeSpec.Sql("jdbc:nobody:x", null, null, "VALUES 1", PATIENT), port)))
                     .contains("No suitable driver");
         } finally {
             database.shutdown();
@@ -111,7 +128,9 @@ class ProbeTest {
                 .isInstanceOf(ProbeResult.Answering.class);
         assertThat(reason(command(PATIENT, "echo looking; echo no response; exit 2"))).isEqualTo("sh ended with status 2: no response");
         assertThat(reason(command(SHORT, "while :; do echo on and on; done"))).isEqualTo("no answer within 200 ms");
-        assertThat(reason(probe(new ProbeSpec.Command(List.of("/no/such/program"), PATIENT), 1))).contains("/no/such/program");
+        assertThat(refusal(command(PATIENT, "echo denied; exit 77"))).isEqualTo("sh ended with status 77: denied");
+        assertThat(refusal(probe(new ProbeSpec.Command(List.of("/no/such/program"), PATIENT), 1)))
+                .startsWith("the probe cannot run on this node").contains("/no/such/program");
     }
 
     private static Probe command(ProbeTiming timing, String script, String... arguments) {
@@ -190,11 +209,13 @@ class ProbeTest {
         }
     }
 
-    private static String reason(Probe probe) throws InterruptedException {
-        return switch (probe.ask()) {
-            case ProbeResult.Failing failing -> failing.reason();
-            case ProbeResult.Answering answering -> throw new AssertionError("answered: " + answering);
-        };
+    static String reason(Probe probe) throws InterruptedException {
+        return assertInstanceOf(ProbeResult.Failing.class, probe.ask()).reason();
+    }
+
+    static String refusal(Probe probe) throws InterruptedException {
+        ProbeResult result = probe.ask();
+        return assertInstanceOf(ProbeResult.Refusing.class, result, result::toString).reason();
     }
 
     private static ServerSocket listen() throws IOException {

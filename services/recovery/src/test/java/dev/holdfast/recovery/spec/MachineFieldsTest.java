@@ -37,6 +37,14 @@ class MachineFieldsTest {
     }
 
     @Test
+    void aMachineThatIsNotToBeFrozenKeepsThatInItsText() {
+        GuestSpec spec = accepted(MACHINE + "  disks: [{file: system.raw}]\n  freeze: false\n");
+
+        assertThat(spec.machine().freeze()).isFalse();
+        assertThat(MachineText.fields(spec.machine())).containsEntry("freeze", false);
+    }
+
+    @Test
     void aMemoryLimitThatWouldHaveQemuKilledIsRefused() {
         assertThat(refused(MACHINE + "  disks: [{file: system.raw}]\nmemory: 4GiB\n"))
                 .contains("at least 256MiB more than the memory of its machine");
