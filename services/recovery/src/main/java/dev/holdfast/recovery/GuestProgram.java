@@ -70,7 +70,7 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         if (spec.runAs() != null) {
             account = lookups.account(spec.runAs());
             environment.putAll(AccountLookup.environment(spec.runAs()));
-            letIn(account, node.volumes().live(spec.name()), order.newVolume());
+            letIn(account, node.volumes().live(spec.storageName()), order.newVolume());
         }
         environment.putAll(new GuestSecrets().environment(spec.environmentWith(values)));
         return start(order, node, spec.commandWith(values), environment).as(account, spec.limits());
@@ -79,7 +79,7 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
     private static GuestProgram machine(StartGuest order, NodeFacts node, Lookups lookups) throws IOException {
         GuestSpec spec = order.spec();
         Placeholders values = node.placeholders().apply(order);
-        Path live = node.volumes().live(spec.name());
+        Path live = node.volumes().live(spec.storageName());
         MachineSockets sockets = MachineSockets.of(node.run(), spec.name());
         MachineProgram machine = MachineProgram.of(spec, live, values.address(), sockets, node.machineId(), lookups);
         if (machine.account() != null) {
@@ -127,7 +127,7 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         GuestSpec spec = order.spec();
         return new StartOrder(
                 spec.name(), order.epoch(), node.incarnation(), command, environment,
-                node.volumes().live(spec.name()),
+                node.volumes().live(spec.storageName()),
                 log(spec, node),
                 spec.network() == null
                         ? null

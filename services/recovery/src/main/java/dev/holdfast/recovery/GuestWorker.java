@@ -140,8 +140,9 @@ final class GuestWorker implements AutoCloseable {
                     + node.volumes().kept());
             return;
         }
+        String volume = order.spec().storageName();
         Optional<GuestVolumes.Problem> problem =
-                order.newVolume() ? node.volumes().create(guest) : node.volumes().missing(guest);
+                order.newVolume() ? node.volumes().create(volume) : node.volumes().missing(volume);
         if (problem.isPresent()) {
             reports.accept(problem.get().nothingThere()
                     ? duty.noVolume(order, problem.get().reason())
@@ -194,13 +195,13 @@ final class GuestWorker implements AutoCloseable {
                 guest, probe, new PauseLog(node.run(), guest, order.epoch()),
                 program instanceof MachineRun machine ? machine : null, news -> health(order, news));
         if (order.newVolume()) {
-            noteFirstStart();
+            noteFirstStart(order.spec().storageName());
         }
     }
 
-    private void noteFirstStart() {
+    private void noteFirstStart(String volume) {
         try {
-            node.volumes().started(guest);
+            node.volumes().started(volume);
         } catch (IOException notFiled) {
             LOG.warn("Cannot record the first start of guest {} beside its volume: {}", guest, notFiled.getMessage());
         }

@@ -90,7 +90,7 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
         if (!spec.volume().isMetBy(node.volumes().kept())) {
             return Optional.of("does not keep volumes as " + spec.volume());
         }
-        return node.volumes().lacksRoom(spec.name())
+        return node.volumes().lacksRoom(spec.storageName())
                 ? Optional.of("has too little disk space to promote its replica")
                 : Optional.empty();
     }

@@ -101,7 +101,7 @@ final class OwnedGuest implements AutoCloseable {
         try {
             if (awaitRunning()) {
                 // A start after a restore has just set the volume before it aside.
-                new FoundBranches(owner, driver, reports).tellAll(start.guest());
+                new FoundBranches(owner, driver, reports).tellAll(volume());
                 // As long as it is not known to have ended: a guard that is silent once must not end its copies for ever.
                 for (Turn turn = awaitTurn(); turn != null && process.state() != State.DO_NOT_RUN; turn = awaitTurn()) {
                     if (turn.takes()) {
@@ -120,6 +120,10 @@ final class OwnedGuest implements AutoCloseable {
     private synchronized void end() {
         ended = true;
         List.copyOf(asked).forEach(command -> dropped(Duration.ZERO, "it does not run here any more", command));
+    }
+
+    private String volume() {
+        return start.spec().storageName();
     }
 
     private ReplicationPolicy policy() {
@@ -184,7 +188,7 @@ final class OwnedGuest implements AutoCloseable {
         SnapshotOutcome outcome;
         try {
             outcome = driver.snapshot(new SnapshotRequest(
-                    start.guest(), start.epoch(), nextSequence(), owner.node(), owner.incarnation(), clock, pause,
+                    volume(), start.epoch(), nextSequence(), owner.node(), owner.incarnation(), clock, pause,
                     paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null));
         } catch (IOException | RuntimeException unreadable) {
             // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
@@ -204,7 +208,7 @@ final class OwnedGuest implements AutoCloseable {
     }
 
     private long nextSequence() throws IOException {
-        return driver.newest(start.guest())
+        return driver.newest(volume())
                 .map(StoredSnapshot::snapshot)
                 .filter(snapshot -> snapshot.epoch() == start.epoch())
                 .map(snapshot -> snapshot.sequence() + 1)
@@ -236,7 +240,7 @@ final class OwnedGuest implements AutoCloseable {
 
     private void retain() {
         try {
-            driver.retain(start.guest(), policy().keep(), Set.of());
+            driver.retain(volume(), policy().keep(), Set.of());
         } catch (IOException failed) {
             LOG.warn("old snapshots of {} were not removed: {}", start.guest(), failed.getMessage());
         }

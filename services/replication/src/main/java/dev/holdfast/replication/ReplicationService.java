@@ -92,7 +92,6 @@ public final class ReplicationService implements AutoCloseable {
     private final Supplier<Duration> clock;
     private final Function<StartGuest, Placeholders> placeholders;
     private final Function<String, Optional<GuestState>> known;
-    private final Function<String, Optional<ReplicationPolicy>> specified;
     private final Consumer<byte[], byte[]> consumer;
     private final TopicReader reader;
     private final Predicate<ReplicaReport> carried;
@@ -119,7 +118,7 @@ public final class ReplicationService implements AutoCloseable {
      * @param others the other nodes of the cluster: the targets of a guest that names none; asked again and again
      * @param clock the node's witness clock
      * @param placeholders what stands for what in the commands of a guest that is started here
-     * @param specified how a guest is to be copied, as the log shows it by now; empty before that was read here
+     * @param known a guest as the log shows it by now; empty before that was read here
      */
     public ReplicationService(
             Owner owner,
@@ -136,7 +135,7 @@ public final class ReplicationService implements AutoCloseable {
             TopicWriter<ReplicaReport> reports,
             Supplier<Duration> clock,
             Function<StartGuest, Placeholders> placeholders,
-            Function<String, Optional<ReplicationPolicy>> specified,
+            Function<String, Optional<GuestState>> known,
             Consumer<byte[], byte[]> consumer,
             RecordDecoder decoder) {
         this.owner = owner;
@@ -155,8 +154,7 @@ public final class ReplicationService implements AutoCloseable {
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.clock = clock;
         this.placeholders = placeholders;
-        this.known = _ -> Optional.empty();
-        this.specified = specified;
+        this.known = known;
         this.carried = report -> reports.carries(report);
         this.lastIncrement = new LastIncrement(owner, driver, clock, sender, memory, this.reports::file);
         this.consumer = consumer;
@@ -246,7 +244,7 @@ public final class ReplicationService implements AutoCloseable {
     }
 
     private Optional<ReplicationPolicy> specified(String guest) {
-        return specified.apply(guest);
+        return known.apply(guest).map(state -> state.spec().replication());
     }
 
     private void retain(String guest, int keep) {

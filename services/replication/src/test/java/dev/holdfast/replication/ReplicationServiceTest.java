@@ -2,8 +2,19 @@ package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.event.GuestEvent.GuestDeclared;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.RestartPolicy;
+import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Fold;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.guard.qemu.MemoryFolder;
 import dev.holdfast.messaging.RecordDecoder;
@@ -92,6 +103,12 @@ class ReplicationServiceTest {
         }
     }
 
+    private static GuestState guest(ReplicationPolicy policy) {
+        GuestSpec spec = new GuestSpec("db", List.of("db"), Map.of(), VolumeKind.ANY, null, 1, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
+                RestartPolicy.DEFAULT, policy, null, RequestedState.STARTED, NodeRules.ANY, Duration.ZERO);
+        return Fold.apply(ClusterState.EMPTY, new GuestDeclared("db", spec)).guests().get("db");
+    }
+
     private ReplicationService service(MockConsumer<byte[], byte[]> consumer) throws Exception {
         Store store = Store.open(folder.resolve("a"));
         return new ReplicationService(
@@ -99,7 +116,7 @@ class ReplicationServiceTest {
                 Admission.ANYONE, Duration.ofSeconds(5), null, store.driver, store.floors, null, null,
                 new MemoryTaker(new MemoryFolder(folder.resolve("memories")), () -> null), () -> List.of("b", "c"),
                 null, () -> Duration.ZERO,
-                start -> null, guest -> Optional.ofNullable(specified.get(guest)), consumer,
+                start -> null, guest -> Optional.ofNullable(specified.get(guest)).map(ReplicationServiceTest::guest), consumer,
                 new RecordDecoder(Codecs.derivingIds()));
     }
 }

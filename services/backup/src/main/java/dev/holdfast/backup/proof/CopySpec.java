@@ -66,7 +66,9 @@ final class CopySpec {
                 null,
                 null,
                 null,
-                machine());
+                machine(),
+                null,
+                stored.storedAs());
     }
 
     /** As it runs in the sandbox. */

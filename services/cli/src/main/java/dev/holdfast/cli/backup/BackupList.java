@@ -134,7 +134,7 @@ final class BackupList extends Verb {
                     .or(() -> part.policy(name))
                     .orElse(null);
             try {
-                table.show(name, part.backups(name), policy);
+                table.show(name, state.storage().names().storageName(name), part.backups(name), policy);
             } catch (InterruptedException ending) {
                 throw interrupted();
             }

@@ -94,7 +94,7 @@ final class BackupLs extends BackupReading {
                                 new Listing<String>(name -> Fields.of("guest", name)).column("GUEST", name -> name),
                                 attempt(() -> guestsAt(at)));
             } else if (backups) {
-                listBackups(attempt(() -> archive(at, guest).list()));
+                listBackups(attempt(() -> archive(at, repository(guest)).list()));
             } else {
                 List<Name> names = attempt(() -> names(choose(at, guest, wish()), wanted));
                 screen().list(

@@ -10,6 +10,7 @@ import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLedger;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** What the commands that read backups have in common: at which target they look, and which backup they take. */
@@ -54,6 +56,7 @@ abstract class BackupReading extends Verb {
 
     private BackupLedger ledger;
     private Map<String, GuestState> guests = Map.of();
+    private Aliases aliases = Aliases.NONE;
 
     /** Work with a target and with local files. */
     @FunctionalInterface
@@ -84,10 +87,10 @@ abstract class BackupReading extends Verb {
 
     /** Reads what the log knows of the guest; of all guests for null. */
     final void readLog(ClusterAccess access, String guest) {
-        guests = new StateReader(access)
-                .read()
-                .map(present -> present.state().guests())
-                .orElse(Map.of());
+        new StateReader(access).read().ifPresent(present -> {
+            guests = present.state().guests();
+            aliases = present.state().storage().names();
+        });
         ledger = BackupLedger.read(access, BackupLedger.Filter.of(guest));
     }
 
@@ -120,15 +123,46 @@ abstract class BackupReading extends Verb {
 
     final Chosen choose(BackupTargetAccess at, String guest, Choice.Wish wish)
             throws BackupException, InterruptedException {
-        return Chosen.from(archive(at, guest), guest, wish, known(guest).orElse(null))
+        String repository = entries(guest)
+                .filter(entry -> wish.id() != null && entry.backup().id().startsWith(wish.id()))
+                .map(BackupLedger.Entry::repository)
+                .findFirst()
+                .orElse(repository(guest));
+        return choose(at, guest, repository, wish);
+    }
+
+    /** From the repository of that name, whichever name its guest has by now. */
+    final Chosen chooseIn(BackupTargetAccess at, String repository, Choice.Wish wish)
+            throws BackupException, InterruptedException {
+        return choose(at, aliases.guestOf(repository), repository, wish);
+    }
+
+    private Chosen choose(BackupTargetAccess at, String guest, String repository, Choice.Wish wish)
+            throws BackupException, InterruptedException {
+        return Chosen.from(archive(at, repository), guest, wish, known(guest, repository).orElse(null))
                 .tell(screen());
+    }
+
+    /** The guest's storage name; without a log the name itself. */
+    final String repository(String guest) {
+        return aliases.storageName(guest);
+    }
+
+    private Stream<BackupLedger.Entry> entries(String guest) {
+        return Stream.ofNullable(ledger).flatMap(read -> read.backups(guest).stream());
     }
 
     /** Empty if no log was read, or it has never known the guest. */
     final Optional<List<Choice.Known>> known(String guest) {
+        return known(guest, repository(guest));
+    }
+
+    private Optional<List<Choice.Known>> known(String guest, String repository) {
         return Optional.ofNullable(ledger)
-                .map(read ->
-                        read.backups(guest).stream().map(BackupReading::known).toList())
+                .map(_ -> entries(guest)
+                        .filter(entry -> entry.repository().equals(repository))
+                        .map(BackupReading::known)
+                        .toList())
                 .filter(known -> !known.isEmpty() || guests.containsKey(guest));
     }
 
@@ -140,7 +174,7 @@ abstract class BackupReading extends Verb {
     }
 
     static Archive archive(BackupTargetAccess at, String guest) {
-        if (!guest.matches("[a-z0-9][a-z0-9-]{0,39}")) {
+        if (!guest.matches("[a-z0-9][a-z0-9-]{0,39}(\\.[0-9]{1,19})?")) {
             throw Failure.badInput("'" + guest + "' is no name of a guest: it has 1 to 40 characters a-z, 0-9 or '-'");
         }
         return new Archive(at.target(), guest, at.work());

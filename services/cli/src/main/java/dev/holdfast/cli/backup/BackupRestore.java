@@ -226,7 +226,7 @@ final class BackupRestore extends BackupReading {
         Comebacks comebacks = new Comebacks(
                 new Comeback(site, target, assignments),
                 screen(),
-                (name, wish) -> choose(at, name, wish),
+                (name, wish) -> all ? chooseIn(at, name, wish) : choose(at, name, wish),
                 new OldClusterQuestion(oldClusterIsGone)::require);
         if (!all) {
             comebacks.one(guest, wish(), check);

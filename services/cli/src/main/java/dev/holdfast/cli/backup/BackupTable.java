@@ -63,6 +63,11 @@ final class BackupTable {
 
     /** @param policy null if none is known */
     void show(String guest, List<Entry> entries, BackupPolicy policy) throws InterruptedException {
+        show(guest, guest, entries, policy);
+    }
+
+    /** The same, of a guest whose next backup goes to that repository. */
+    void show(String guest, String repository, List<Entry> entries, BackupPolicy policy) throws InterruptedException {
         Map<String, List<Entry>> byTarget = entries.stream()
                 .collect(Collectors.groupingBy(entry -> entry.backup().target(), TreeMap::new, Collectors.toList()));
         if (policy != null) {
@@ -70,7 +75,12 @@ final class BackupTable {
         }
         List<BackupRow> rows = new ArrayList<>();
         for (Map.Entry<String, List<Entry>> there : byTarget.entrySet()) {
-            rows.addAll(rows(guest, there.getKey(), there.getValue(), policy == null ? null : policy.keep()));
+            Map<String, List<Entry>> byRepository = there.getValue().isEmpty()
+                    ? Map.of(repository, List.of())
+                    : there.getValue().stream().collect(Collectors.groupingBy(Entry::repository));
+            for (Map.Entry<String, List<Entry>> in : byRepository.entrySet()) {
+                rows.addAll(rows(guest, in.getKey(), there.getKey(), in.getValue(), policy == null ? null : policy.keep()));
+            }
         }
         gone += (int) rows.stream().filter(row -> row.known() == Known.GONE).count();
         strange +=
@@ -81,10 +91,10 @@ final class BackupTable {
         }
     }
 
-    private List<BackupRow> rows(String guest, String target, List<Entry> entries, BackupKeep keep)
+    private List<BackupRow> rows(String guest, String repository, String target, List<Entry> entries, BackupKeep keep)
             throws InterruptedException {
         Optional<List<Archive.Listed>> listed =
-                silent.contains(target) ? Optional.empty() : ask(guest, target, entries.isEmpty());
+                silent.contains(target) ? Optional.empty() : ask(repository, target, entries.isEmpty());
         if (listed.isEmpty()) {
             return entries.stream()
                     .map(entry -> BackupRow.of(entry, keep, Known.LOG_ALONE))

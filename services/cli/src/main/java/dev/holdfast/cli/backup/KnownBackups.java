@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** What the log knows, by guest and as thinning needs it. A guest whose {@code keep} is not known is left out. */
+/** What the log knows, by repository and as thinning needs it. A guest whose {@code keep} is not known is left out. */
 final class KnownBackups {
 
     private KnownBackups() {}
@@ -27,21 +29,25 @@ final class KnownBackups {
     static Map<String, Known> of(BackupLedger ledger) {
         Map<String, Known> known = new HashMap<>();
         for (String guest : ledger.guests()) {
-            Map<String, Verdict> backups = new HashMap<>();
-            Map<String, Instant> made = new HashMap<>();
-            Set<String> requested = new HashSet<>();
-            for (BackupLedger.Entry entry : ledger.backups(guest)) {
-                if (entry.requested()) {
-                    requested.add(entry.backup().id());
-                }
-                made.put(entry.backup().id(), entry.backup().at());
-                backups.put(
-                        entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
-            }
-            ledger.policy(guest)
-                    .ifPresent(policy -> known.put(guest, new Known(policy.keep(), backups, made, requested)));
+            ledger.policy(guest).ifPresent(policy -> ledger.backups(guest).stream()
+                    .collect(Collectors.groupingBy(BackupLedger.Entry::repository))
+                    .forEach((repository, entries) -> known.put(repository, of(policy.keep(), entries))));
         }
         return known;
+    }
+
+    private static Known of(BackupKeep keep, List<BackupLedger.Entry> entries) {
+        Map<String, Verdict> backups = new HashMap<>();
+        Map<String, Instant> made = new HashMap<>();
+        Set<String> requested = new HashSet<>();
+        for (BackupLedger.Entry entry : entries) {
+            if (entry.requested()) {
+                requested.add(entry.backup().id());
+            }
+            made.put(entry.backup().id(), entry.backup().at());
+            backups.put(entry.backup().id(), entry.verdict().map(Proof::verdict).orElse(Verdict.NOT_PROVEN));
+        }
+        return new Known(keep, backups, made, requested);
     }
 
     /** From the output of {@code backup list -o json}. */

@@ -40,7 +40,7 @@ public final class Beside {
                                 state.guests().values())
                         .named(name, address),
                 assignments);
-        site.requireFree(name, state);
+        site.requireFree(name, name, state);
         if (check) {
             return new Outcome(
                     Outcome.Result.PLANNED,

@@ -2,6 +2,7 @@ package dev.holdfast.cli.restore;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.archive.Archive;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
@@ -44,7 +45,7 @@ public final class Comeback {
         if (there.isEmpty()) {
             return Optional.of(wish);
         }
-        return Staging.note(site.node(), guest)
+        return Staging.note(site.node(), there.get().spec().storageName())
                 .filter(note -> note.purpose() == RestoreNote.Purpose.RETURN && note.whole())
                 .filter(_ -> there.get()
                         .spec()
@@ -54,18 +55,31 @@ public final class Comeback {
                 .map(note -> new Choice.Wish(note.backup(), null));
     }
 
+    /** As {@link #wishFor}, for the guest with that storage name. */
+    public Optional<Choice.Wish> wishForRepository(String repository, Choice.Wish wish) throws IOException {
+        GuestState there = StorageNames.storedAs(site.cluster().state(), repository);
+        return there == null ? Optional.of(wish) : wishFor(there.name(), wish);
+    }
+
     /** Changes nothing, and refuses what would keep the guest from starting. */
     public Plan plan(Chosen backup) throws IOException {
+        ClusterState state = site.cluster().state();
         GuestSpec saved = backup.contents().spec();
-        if (!saved.name().equals(backup.guest())) {
+        String storageName = saved.storageName();
+        if (!storageName.equals(backup.guest())
+                && state.storage().names().guestOf(storageName).equals(backup.guest())) {
+            saved = saved.named(backup.guest(), storageName);
+        }
+        if (!saved.name().equals(backup.guest()) && !storageName.equals(backup.guest())) {
             throw Failure.failed("backup %s of %s describes another guest, %s. Choose another with --backup ID"
                     .formatted(backup.shortId(), backup.guest(), saved.name()));
         }
-        ClusterState state = site.cluster().state();
         Adapted fitted = site.fit(new Adapted(backedUpHere(saved).requested(RequestedState.STARTED)), assignments);
-        GuestState there = state.guests().get(backup.guest());
+        GuestState there = state.guests().get(saved.name());
         if (there == null) {
-            site.requireFree(backup.guest(), state);
+            site.requireFree(saved.name(), storageName, state);
+        } else if (!there.spec().storageName().equals(storageName)) {
+            throw Failure.failed("another guest has the name " + saved.name() + ". Restore this one with --as NAME");
         } else {
             // Somebody may have mended it since it was added.
             GuestSpec mended = Adapted.tied(
@@ -113,7 +127,7 @@ public final class Comeback {
     public Outcome run(Plan plan) throws BackupException, IOException, InterruptedException {
         String name = plan.spec().name();
         Chosen backup = plan.backup();
-        try (Staging staging = new Staging(site.node(), name)) {
+        try (Staging staging = new Staging(site.node(), plan.spec().storageName())) {
             if (site.cluster().guest(name).isEmpty()) {
                 staging.stage(
                         RestoreNote.Purpose.RETURN,
@@ -122,7 +136,7 @@ public final class Comeback {
                         folder -> site.fetcher().fetch(backup, folder));
                 // A restore can take hours.
                 requireOldClustersSilent(List.of(plan));
-                requireAbsent(name, staging);
+                requireAbsent(plan.spec(), staging);
             } else if (wishFor(name, null).isEmpty()) {
                 throw addedMeanwhile(name);
             }
@@ -132,9 +146,10 @@ public final class Comeback {
         return outcome(Outcome.Result.RUNNING, plan, "%s runs on %s from %s.");
     }
 
-    private void requireAbsent(String name, Staging staging) throws IOException {
+    private void requireAbsent(GuestSpec spec, Staging staging) throws IOException {
+        String name = spec.name();
         if (site.cluster().guest(name).isPresent()) {
-            site.node().staged(name).discard();
+            site.node().staged(spec.storageName()).discard();
             staging.finish();
             throw addedMeanwhile(name);
         }

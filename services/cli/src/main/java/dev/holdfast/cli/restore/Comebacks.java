@@ -51,12 +51,12 @@ public final class Comebacks {
         carryOut(plan, check);
     }
 
-    /** Those that the cluster has already are left alone. Returns the exit code. */
+    /** By their repositories. Those that the cluster has already are left alone. Returns the exit code. */
     public int all(List<String> guests, Choice.Wish wish, boolean check) throws InterruptedException {
         List<Comeback.Plan> plans = new ArrayList<>();
         for (String guest : guests) {
             attempt(guest, () -> {
-                Optional<Choice.Wish> taken = comeback.wishFor(guest, wish);
+                Optional<Choice.Wish> taken = comeback.wishForRepository(guest, wish);
                 if (taken.isPresent()) {
                     plans.add(comeback.plan(chooser.choose(guest, taken.get())));
                 } else {

@@ -89,7 +89,7 @@ public final class InPlace {
         }
         String id = backup.choice().id();
         boolean isTaken;
-        try (Staging staging = new Staging(site.node(), name)) {
+        try (Staging staging = new Staging(site.node(), guest().spec().storageName())) {
             Optional<RestoreNote> before = unfinished();
             Rules untied = before.map(RestoreNote::untied).orElse(null);
             isTaken = before.filter(note -> note.whole() && note.backup().equals(id))
@@ -123,7 +123,7 @@ public final class InPlace {
 
     /** A note counts only while the guest is tied: somebody may have finished by hand. */
     private static Optional<RestoreNote> unfinished(TargetNode node, GuestState guest) throws IOException {
-        return Staging.note(node, guest.name())
+        return Staging.note(node, guest.spec().storageName())
                 .filter(note -> note.untied() != null && isTied(rulesOf(guest), note.untied(), node.name()));
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.cli.restore;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.cli.imports.TargetNode;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.state.ClusterState;
@@ -29,17 +30,20 @@ public record Site(Cluster cluster, ClusterConfig config, TargetNode node, Scree
     }
 
     /** Refuses what would keep a new guest of that name from starting here. */
-    void requireFree(String guest, ClusterState state) throws IOException {
+    void requireFree(String guest, String storageName, ClusterState state) throws IOException {
         requireLive(state);
+        StorageNames.whyNotFound(state, guest, storageName).ifPresent(why -> {
+            throw Failure.failed(why);
+        });
         if (state.guests().size() >= GuestLimit.MOST) {
             throw Failure.failed(
                     "the cluster has " + GuestLimit.MOST + " guests, which is the limit. Remove one first");
         }
-        if (!StagedVolume.isEmpty(node.live(guest))) {
+        if (!StagedVolume.isEmpty(node.live(storageName))) {
             throw Failure.failed(
                     ("node %s has data of a removed guest %s in %s. Choose another name with --as or another --node, or add "
                                     + "that guest again and use --replace")
-                            .formatted(node.name(), guest, node.live(guest)));
+                            .formatted(node.name(), guest, node.live(storageName)));
         }
     }
 

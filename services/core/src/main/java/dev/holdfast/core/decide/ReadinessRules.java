@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
+import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
@@ -123,7 +124,7 @@ final class ReadinessRules {
         if (readiness == null || guest.machineBytes() == 0 || Candidates.takesRoomOn(guest, node)) {
             return null;
         }
-        long missing = state.load(node).machineBytes() + guest.machineBytes() - readiness.memoryBytes();
+        long missing = state.load(node).machineBytes() + guest.machineBytes() + NodeChecks.QEMU_BYTES - readiness.memoryBytes();
         return missing > 0 ? node + " lacks " + ByteSizeText.of(missing) + " of memory" : null;
     }
 }

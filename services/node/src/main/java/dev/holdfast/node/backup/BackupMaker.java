@@ -40,7 +40,7 @@ record BackupMaker(NodeConfig config, NodeFolder folder, Map<String, String> nod
             Target target = TargetFile.ofNode(folder, order.target());
             progress.accept(new BackupProgress("asking the target", 0, 0));
             TargetFacts facts = TargetServer.facts(target);
-            Backup backup = new Archive(target, assignment.guest(), WorkerJob.resticWork(folder))
+            Backup backup = new Archive(target, assignment.spec().storageName(), WorkerJob.resticWork(folder))
                     .make(replica, job, (step, done, total) -> progress.accept(new BackupProgress(step, done, total)));
             return assignment.made(backup, facts);
         } catch (BackupException failed) {

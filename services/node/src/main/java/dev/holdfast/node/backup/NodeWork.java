@@ -108,15 +108,15 @@ final class NodeWork implements Work {
     /** Retention may delete a replica between the look and the opening, but only when a newer one has arrived. */
     private ReadableSnapshot openNewest(Assignment assignment) throws IOException {
         try {
-            return volumes.read(assignment.guest(), newest(assignment));
+            return volumes.read(assignment.spec().storageName(), newest(assignment));
         } catch (IOException overtaken) {
-            return volumes.read(assignment.guest(), newest(assignment));
+            return volumes.read(assignment.spec().storageName(), newest(assignment));
         }
     }
 
     private String newest(Assignment assignment) throws IOException {
         Snapshot ordered = assignment.order().replica();
-        return volumes.replicas(assignment.guest()).stream()
+        return volumes.replicas(assignment.spec().storageName()).stream()
                 .map(StoredSnapshot::snapshot)
                 .filter(held -> !ordered.isAtLeast(held))
                 .max(Snapshot.NEWEST_LAST)

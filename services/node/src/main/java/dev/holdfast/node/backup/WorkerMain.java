@@ -8,6 +8,7 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.replication.volume.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -88,10 +89,11 @@ public final class WorkerMain {
             if (order == null) {
                 return WorkerLine.SWEPT;
             }
+            GuestSpec spec = job.spec().parsed();
             Archive archive = new Archive(
-                    TargetFile.ofNode(folder, order.target()), job.spec().guest(), WorkerJob.resticWork(folder));
+                    TargetFile.ofNode(folder, order.target()), spec.storageName(), WorkerJob.resticWork(folder));
             return WorkerLine.proved(prover.prove(
-                    archive, job.spec().parsed(), order.target(), order.backup(), order.thorough(), this::at));
+                    archive, spec, order.target(), order.backup(), order.thorough(), this::at));
         }
     }
 

@@ -92,7 +92,7 @@ final class Guests implements Follower.Service {
         NodeFacts node = new NodeFacts(
                 facts.node(), incarnation, facts.machine(), storage, facts.run(), facts.machineId(),
                 facts.logs(),
-                start -> facts.placeholders(start, storage.live(start.guest())),
+                start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
                 () -> log.nodes().values(),
                 memories.moves(incarnation),

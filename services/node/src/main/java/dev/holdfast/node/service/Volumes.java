@@ -3,13 +3,11 @@ package dev.holdfast.node.service;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.clock.MachineClock;
@@ -104,8 +102,8 @@ final class Volumes implements Follower.Service {
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
                 memories.way(incarnation), memories.taker(), this::others, writer,
                 WitnessClock.startingAt(present.clockOrigin(), clock)::now,
-                start -> facts.placeholders(start, storage.live(start.guest())),
-                guest -> log.guest(guest).map(GuestState::spec).map(GuestSpec::replication),
+                start -> facts.placeholders(start, storage.live(start.spec().storageName())),
+                log::guest,
                 clients.reader("replica-commands"), decoder);
         Running running = new Running(service, backups, reports);
         try {

@@ -35,7 +35,7 @@ final class Disks {
         this.volume = volume;
     }
 
-    /** Makes the empty ones that the specification gives a size, and refuses a machine that could not run with its disks. */
+    /** Makes the empty ones that the specification gives a size, grows smaller ones, and refuses a machine that could not run with its disks. */
     void prepare(MachineSpec machine) throws IOException {
         for (MachineDisk disk : machine.disks()) {
             Path file = volume.resolve(disk.file());
@@ -43,6 +43,9 @@ final class Disks {
                 make(file, disk.sizeBytes());
             }
             look(disk, file);
+            if (disk.sizeBytes() != null && Files.size(file) < disk.sizeBytes()) {
+                grow(file, disk.sizeBytes());
+            }
         }
     }
 
@@ -66,6 +69,12 @@ final class Disks {
             empty.setLength(size);
         }
         Files.move(whole, file);
+    }
+
+    private static void grow(Path file, long size) throws IOException {
+        try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
+            disk.setLength(size);
+        }
     }
 
     private void look(MachineDisk disk, Path file) throws IOException {

@@ -67,7 +67,7 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         Map<Integer, Tap> taps = taps(spec, machineId, account);
         Map<Integer, String> names = new TreeMap<>();
         taps.forEach((card, tap) -> names.put(card, tap.name()));
-        QemuCommand command = new QemuCommand(spec.name(), machine, new QemuCommand.Here(
+        QemuCommand command = new QemuCommand(spec.storageName(), machine, new QemuCommand.Here(
                 qemu.path(), type, live, address, sockets, firmware, names), missingDiscs);
         return new MachineProgram(
                 command.arguments(), account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);

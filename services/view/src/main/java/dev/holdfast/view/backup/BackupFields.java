@@ -56,6 +56,7 @@ public final class BackupFields {
     public static Fields listed(BackupLedger.Entry entry, BackupKeep keep, Boolean atTarget) {
         Proof verdict = entry.verdict().orElse(null);
         return facts(entry.guest(), entry.backup())
+                .and("repository", entry.repository())
                 .and("decision", entry.decision())
                 .and("requested", entry.requested())
                 .and("onLog", true)

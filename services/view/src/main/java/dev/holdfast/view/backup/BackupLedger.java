@@ -9,11 +9,13 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.state.Aliases;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.StateReader;
 import dev.holdfast.view.read.TopicTail;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -31,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The backups, failed backups and proofs that {@code cluster.events} knows. For one thread. */
 public final class BackupLedger {
@@ -49,6 +52,7 @@ public final class BackupLedger {
     private final Map<String, String> names = new HashMap<>();
     private int held;
     private Instant clusterBegan;
+    private Aliases aliases = Aliases.NONE;
 
     /** In a reading by parts: the first name that belongs to this part; null in a whole reading. */
     private final String floor;
@@ -98,8 +102,15 @@ public final class BackupLedger {
      *
      * @param backup without its replica and remarks
      * @param requested whether a person asked for it
+     * @param repository the storage name of the guest that it was made of
      */
-    public record Entry(String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs) {
+    public record Entry(
+            String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs, String repository) {
+
+        /** Of a guest whose repository has its name. */
+        public Entry(String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs) {
+            this(guest, decision, backup, requested, proofs, guest);
+        }
 
         /** The last proof that passed or failed. One that was not tried to its end says nothing. */
         public Optional<Proof> verdict() {
@@ -115,6 +126,7 @@ public final class BackupLedger {
         private final List<Filed<Proof>> proofs = new ArrayList<>();
         private final List<Filed<BackupFailure>> failures = new ArrayList<>();
         private final Set<String> requested = new HashSet<>();
+        private final Map<Long, String> repositories = new HashMap<>();
         private BackupPolicy policy;
         private Instant ended;
     }
@@ -160,9 +172,19 @@ public final class BackupLedger {
         }
     }
 
+    /** Files each decision under the newest name of its guest. To be called before the first one. */
+    public BackupLedger following(Aliases renames) {
+        aliases = renames;
+        return this;
+    }
+
     private void fill(ClusterAccess access) {
+        new StateReader(access).read().ifPresent(present -> following(present.state().storage().names()));
+        Set<String> renamed = aliases.all().stream()
+                .flatMap(alias -> Stream.of(alias.guest(), alias.storedAs()))
+                .collect(Collectors.toSet());
         try (TopicTail tail = access.tail(TopicCatalogue.CLUSTER_EVENTS)) {
-            tail.onlyKeys(key -> covers(key) || key.equals(Finding.CLUSTER))
+            tail.onlyKeys(key -> covers(key) || renamed.contains(key) || key.equals(Finding.CLUSTER))
                     .fromTime(filter.from())
                     .readToEnd(received -> {
                         if (Occurrence.of(received).orElse(null) instanceof Occurrence.Decided decided) {
@@ -188,7 +210,8 @@ public final class BackupLedger {
         if (number == 1) {
             clusterBegan = at;
         }
-        String guest = decision.event().entity();
+        String repository = aliases.storageName(decision.event().entity(), number);
+        String guest = aliases.guestOf(repository);
         if (!covers(guest)) {
             return;
         }
@@ -196,6 +219,9 @@ public final class BackupLedger {
             case BackupEvent.BackupFiled filed -> {
                 if (filed.commandId() != null) {
                     account(guest).requested.add(filed.backup().id());
+                }
+                if (!repository.equals(guest)) {
+                    account(guest).repositories.put(number, name(repository));
                 }
                 add(account(guest).backups, new Filed<>(name(guest), number, at, slim(filed.backup())));
             }
@@ -269,7 +295,8 @@ public final class BackupLedger {
                         filed.decision(),
                         filed.what(),
                         known(guest).requested.contains(filed.what().id()),
-                        proofs.getOrDefault(filed.what().id(), List.of())))
+                        proofs.getOrDefault(filed.what().id(), List.of()),
+                        known(guest).repositories.getOrDefault(filed.decision(), guest)))
                 .toList();
     }
 

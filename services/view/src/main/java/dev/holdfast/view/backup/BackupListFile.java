@@ -29,6 +29,7 @@ public final class BackupListFile {
     /**
      * A backup that the log knows.
      *
+     * @param guest its storage name, which is that of its repository
      * @param at when it was complete, by the clock of its node
      * @param keep the guest's; null if it is not known
      * @param verdict of its last proof that passed or failed; null for none
@@ -103,7 +104,7 @@ public final class BackupListFile {
                 ? null
                 : new BackupKeep(millis(values, "dailyMs"), millis(values, "weeklyMs"), millis(values, "monthlyMs"));
         return new Line(
-                required(values, "guest"),
+                values.getOrDefault("repository", required(values, "guest")),
                 required(values, "target"),
                 id,
                 Instant.parse(required(values, "at")),
