@@ -134,7 +134,15 @@ final class Leaders {
         }
     }
 
-    private String awaitController() {
+    /** Freezes the services of that node for long enough that the others elect another controller. */
+    void stall(String node) throws InterruptedException {
+        NodeProcess frozen = cluster.processes().node(node).process(Role.NODE);
+        cluster.signal(frozen, "STOP");
+        Thread.sleep(FROZEN);
+        cluster.signal(frozen, "CONT");
+    }
+
+    String awaitController() {
         AtomicReference<String> present = new AtomicReference<>();
         cluster.await("there is a controller", PATIENCE, () -> {
             try {
