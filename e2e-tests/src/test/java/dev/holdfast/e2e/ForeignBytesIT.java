@@ -51,6 +51,8 @@ class ForeignBytesIT {
                             .get();
                 }
             }
+            PackedRecords.awaitRefused(cluster, PackedRecords.send(cluster, TopicCatalogue.OPERATOR_COMMANDS, "gzip", 2));
+
             cluster.await("the decision maker has read past the garbage", Duration.ofSeconds(30),
                     () -> cluster.ask(new OperatorCommand.RequestStart(cluster.database())).accepted());
 

@@ -10,7 +10,8 @@ final class Keeping {
     private static final int MIB = 1024 * 1024;
 
     /**
-     * Largest record of the topics the decision maker reads. Small, so that no writer can make it copy much.
+     * Largest record of the topics the decision maker reads. Small, so that no writer can make it copy much. Kafka
+     * holds a batch to it as it is compressed; the nodes hold each record to it as it is unpacked.
      */
     static final int INPUT_BYTES = 64 * 1024;
 

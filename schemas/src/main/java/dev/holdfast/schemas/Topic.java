@@ -55,6 +55,11 @@ public record Topic(
         return Integer.parseInt(settings.get("max.message.bytes"));
     }
 
+    /** Whether only the newest record of each key is kept. */
+    public boolean isCompacted() {
+        return keptFor == null;
+    }
+
     @Override
     public String toString() {
         return name;

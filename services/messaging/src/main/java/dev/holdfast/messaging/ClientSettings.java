@@ -52,6 +52,11 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
 
     /** The same for the producer and the admin client of a standby, which are needed within a second of the new leader. */
     private static final int STANDBY_METADATA_AGE_MS = 1000;
+    /**
+     * A commit outlasts the loss of a broker. The nodes end the transaction of a decision maker that is lost or hangs much sooner, and
+     * without a wall clock.
+     */
+    private static final int TRANSACTION_TIMEOUT_MS = 6000;
 
     public ClientSettings {
         if (bootstrap.isBlank()) {
@@ -154,7 +159,7 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
                         ProducerConfig.LINGER_MS_CONFIG, (Object) 0,
                         ProducerConfig.MAX_BLOCK_MS_CONFIG, LONGEST_BLOCK_MS,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, LONGEST_BLOCK_MS,
-                        ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 2000,
+                        ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS,
                         ProducerConfig.METADATA_MAX_AGE_CONFIG, STANDBY_METADATA_AGE_MS,
                         ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES)
                 .forEach((key, value) -> settings.put("producer." + key, value));

@@ -15,6 +15,10 @@ final class ProgressJudge {
     /** Longer than any takeover, so that nobody gives up just before its turn. */
     static final Duration STANDBY_LIMIT = Duration.ofSeconds(15);
 
+    /** The most that counts between two sightings. If they are further apart, Kafka did not answer: the log stood still. */
+    private static final Duration ACTIVE_STEP = Duration.ofMillis(750);
+    private static final Duration STANDBY_STEP = Duration.ofMillis(2_500);
+
     private static final int MOST_DOUBLINGS = 3;
 
     /**
@@ -47,7 +51,9 @@ final class ProgressJudge {
         if (moved) {
             stuckFor = Duration.ZERO;
         } else if (sighting.logEnd() > last.logEnd()) {
-            stuckFor = stuckFor.plus(sighting.now().minus(last.now()));
+            Duration between = sighting.now().minus(last.now());
+            Duration most = sighting.active() ? ACTIVE_STEP : STANDBY_STEP;
+            stuckFor = stuckFor.plus(between.compareTo(most) > 0 ? most : between);
         }
         last = sighting;
         Duration limit = sighting.active() ? ACTIVE_LIMIT : STANDBY_LIMIT;

@@ -21,6 +21,8 @@ final class ProgressWatch {
 
     /** A standby has far more time than the active task, and each question is a request to the leading broker. */
     private static final int STANDBY_ASKS_EVERY = 4;
+    /** Some 20 s. Looks are counted, not time, so that a stall of the whole process is not held against the thread. */
+    private static final int POLLS_COUNTED_EVERY = 40;
 
     private final Admin admin;
     private final QuorumClient client;
@@ -28,6 +30,7 @@ final class ProgressWatch {
     private long firstCommitted = -1;
     private boolean committed;
     private long looks;
+    private double polls = -1;
 
     /**
      * @param givenUp clients given up in a row before this one
@@ -56,6 +59,16 @@ final class ProgressWatch {
         } catch (ExecutionException e) {
             return false;
         }
+    }
+
+    /** Whether its thread hangs. Others may decide meanwhile, but this node could not take over. Ask once after each look. */
+    boolean hangs() {
+        if (looks % POLLS_COUNTED_EVERY != 0) {
+            return false;
+        }
+        double before = polls;
+        polls = client.polls();
+        return polls > 0 && polls == before;
     }
 
     private void note(long journalEnd) {

@@ -44,7 +44,7 @@ final class QuorumClient {
     /**
      * Leaves the group and stops.
      *
-     * @return false if its thread still hangs in a call to Kafka; it can harm nothing, being fenced by its successor
+     * @return false if its thread still hangs; the group's coordinator then takes the task from it
      */
     boolean close(Duration atMost) {
         return streams.close(atMost);
@@ -66,6 +66,15 @@ final class QuorumClient {
     boolean isActive() {
         return isRunning()
                 && streams.metadataForLocalThreads().stream().anyMatch(thread -> !thread.activeTasks().isEmpty());
+    }
+
+    /** How often its threads have asked for records. It stands still while they hang. */
+    double polls() {
+        return streams.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("poll-total")
+                        && metric.metricName().group().equals("stream-thread-metrics"))
+                .mapToDouble(metric -> ((Number) metric.metricValue()).doubleValue())
+                .sum();
     }
 
     /** Records restored so far: a long restore is progress too. */

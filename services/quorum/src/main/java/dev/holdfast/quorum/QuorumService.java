@@ -169,6 +169,11 @@ public final class QuorumService implements AutoCloseable {
                 givenUp++;
                 return backOff.take();
             }
+            if (watch.hangs()) {
+                LOG.warn("the thread of the quorum client hangs: restarting the quorum client");
+                leave();
+                return backOff.take();
+            }
             if (watch.hasCommitted()) {
                 givenUp = 0;
                 backOff.reset();

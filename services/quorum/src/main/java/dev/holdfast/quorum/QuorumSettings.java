@@ -32,6 +32,12 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
     private static final Duration DELIVERY_TIMEOUT = COMMIT_INTERVAL.plusMillis(4_500);
 
     private static final int POLL_MS = 100;
+    /** Records that one poll unpacks, and that wait in memory for each topic. Each may take 64 KiB, however small it was packed. */
+    private static final int RECORDS_AT_ONCE = 50;
+    /** Of one topic. The next heartbeats are fetched only when all of that is decided upon. */
+    private static final int FETCH_BYTES = 64 * 1024;
+    /** Above the longest commit. A thread that hangs for longer leaves the group, also where the coordinator is of an older release. */
+    private static final int LONGEST_BETWEEN_POLLS_MS = 15_000;
 
     public QuorumSettings {
         required("cluster", cluster);
@@ -57,6 +63,10 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
         settings.put(StreamsConfig.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG, ConstantTimestamp.class);
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, COMMIT_INTERVAL.toMillis());
         settings.put(StreamsConfig.POLL_MS_CONFIG, POLL_MS);
+        settings.put(StreamsConfig.BUFFERED_RECORDS_PER_PARTITION_CONFIG, RECORDS_AT_ONCE);
+        settings.put(StreamsConfig.mainConsumerPrefix("max.poll.records"), RECORDS_AT_ONCE);
+        settings.put(StreamsConfig.mainConsumerPrefix("max.partition.fetch.bytes"), FETCH_BYTES);
+        settings.put(StreamsConfig.mainConsumerPrefix("max.poll.interval.ms"), LONGEST_BETWEEN_POLLS_MS);
         settings.put(StreamsConfig.TASK_TIMEOUT_MS_CONFIG, 5_000L);
         settings.put(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.put(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, -1L);

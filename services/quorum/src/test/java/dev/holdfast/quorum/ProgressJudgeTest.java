@@ -82,6 +82,15 @@ class ProgressJudgeTest {
         assertThat(look()).isTrue();
     }
 
+    @Test
+    void timeInWhichKafkaDidNotAnswerDoesNotCount() {
+        look();
+        now = now.plusSeconds(6);
+        logEnd++;
+
+        assertThat(look()).isFalse();
+    }
+
     private boolean stuckWithin(Duration time, Runnable eachStep) {
         if (now.isZero()) {
             look();

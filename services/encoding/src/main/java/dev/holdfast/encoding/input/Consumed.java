@@ -2,7 +2,9 @@ package dev.holdfast.encoding.input;
 
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.Position;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -18,6 +20,13 @@ public record Consumed(
     /** The record that a line of the journal keeps. */
     public static Consumed of(JournalInput entry) {
         return new Consumed(entry.at(), entry.recordedAt(), entry.key(), entry.value(), entry.headers());
+    }
+
+    /** The same record, which everybody who reads it in the journal takes as refused for that reason. */
+    public Consumed refused(String reason) {
+        Map<String, byte[]> more = new HashMap<>(headers);
+        more.put(KeptHeaders.REFUSED_RECORD, reason.getBytes(StandardCharsets.UTF_8));
+        return with(more);
     }
 
     /** The same record with other headers. */

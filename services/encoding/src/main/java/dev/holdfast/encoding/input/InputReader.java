@@ -32,6 +32,11 @@ public final class InputReader {
     /** Never throws for what stands in the record. */
     public Reading read(Consumed record) {
         Origin origin = new Origin(record.at().topic(), 0, record.at().offset(), record.recordedAt());
+        byte[] whole = record.headers().get(KeptHeaders.REFUSED_RECORD);
+        if (whole != null) {
+            return refused(record, new Received.Undecodable(
+                    origin, "record", "", new String(whole, StandardCharsets.UTF_8), record.key(), record.value()));
+        }
         byte[] refusal = record.headers().get(KeptHeaders.REFUSED_SCHEMA);
         if (refusal != null) {
             String[] idAndReason = new String(refusal, StandardCharsets.UTF_8).split(": ", 2);

@@ -18,6 +18,9 @@ public final class KeptHeaders {
     /** Why this record's schema could not be used; only the decision maker adds it, to what it journals. */
     static final String REFUSED_SCHEMA = "schema-refused";
 
+    /** Why this record was refused as a whole; only the decision maker adds it, to what it journals. */
+    static final String REFUSED_RECORD = "record-refused";
+
     private static final String PREFIX = "ce_";
 
     private KeptHeaders() {}

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -16,6 +17,8 @@ import org.apache.kafka.clients.producer.Producer;
 public final class BrokerClients implements KafkaClients {
 
     private static final Duration KEEP_TRYING = Duration.ofMinutes(2);
+    /** A foreign client's records may take 64 KiB each when they are unpacked, and several readers share the node's heap. */
+    private static final int RECORDS_AT_ONCE = 50;
 
     /** The uses that follow decisions or orders for as long as they live. Others ask and close, and would wait for their last fetch. */
     private static final Set<String> QUIET_READERS = Set.of("decisions", "decision-news", "guest-commands", "replica-commands");
@@ -56,6 +59,7 @@ public final class BrokerClients implements KafkaClients {
     @Override
     public Consumer<byte[], byte[]> reader(String use) {
         Map<String, Object> reader = QUIET_READERS.contains(use) ? settings.quietReader(use) : settings.reader(use);
+        reader.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RECORDS_AT_ONCE);
         return new KafkaConsumer<>(reader);
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.core.node.Timing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -13,12 +14,14 @@ import kafka.server.BrokerServer;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
+import kafka.server.KafkaRequestHandlerPoolFactory;
 import kafka.server.Server$;
 import kafka.server.SharedServer;
 import kafka.server.StandardFaultHandlerFactory;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Exit;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.ControllerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -47,6 +50,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     private final HungLeader leader;
     private final ConnectionGate gate;
     private final BrokerRoles roles;
+    private final StallWatch stalls;
 
     /**
      * Prepares the broker; nothing runs yet.
@@ -62,19 +66,33 @@ public final class EmbeddedBroker implements AutoCloseable {
         this.node = config;
         this.config = KafkaConfig.fromProps(BrokerProperties.of(config, folder), false);
         var storage = KafkaRaftServer.initializeLogDirs(this.config, LoggerFactory.getLogger(EmbeddedBroker.class), "");
+        InputFilter inputs = new InputFilter(this::topicName);
         QuorumConfig quorum = this.config.quorumConfig();
         SharedServer shared = new SharedServer(
                 this.config, storage._1(), Time.SYSTEM,
                 Server$.MODULE$.initializeMetrics(this.config, Time.SYSTEM, storage._1().clusterId().orElseThrow()),
                 CompletableFuture.completedFuture(QuorumConfig.parseVoterConnections(quorum.voters())),
                 QuorumConfig.parseBootstrapServers(quorum.bootstrapServers()),
-                new StandardFaultHandlerFactory(), ServerSocketFactory.INSTANCE);
-        broker = new BrokerServer(shared);
+                new StandardFaultHandlerFactory(), ServerSocketFactory.INSTANCE) {
+            @Override
+            public KafkaRequestHandlerPoolFactory requestHandlerPoolFactory() {
+                return inputs;
+            }
+        };
+        ResentAssignments assignments = new ResentAssignments();
+        broker = new BrokerServer(shared) {
+            @Override
+            public GroupCoordinator groupCoordinator() {
+                return assignments.around(super.groupCoordinator());
+            }
+        };
+        stalls = new StallWatch(broker, assignments, Timing.named(config.cluster().profile()));
         controller = new ControllerServer(shared, KafkaRaftServer.configSchema(), storage._2());
         roles = new BrokerRoles(config.id(), shared, controller);
         leader = new HungLeader(config, folder.kafka(), controller, broker);
         gate = new ConnectionGate(folder.kafka(), Timing.named(config.cluster().profile()), this.config.maxConnectionsPerIp());
         try {
+            StoredInputs.shorten(folder.kafka());
             recovery = new CrashRecovery(
                     this.config, BrokerStorage.directoryId(folder.kafka()), QuorumLogCopy.end(folder.kafka()));
         } catch (IOException unreadable) {
@@ -101,6 +119,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         leader.watch();
         SilentController.watch(node.id(), controller);
         SilentMembers.watch(node, broker);
+        stalls.watch();
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));
     }
 
@@ -111,6 +130,11 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** That timing is in force. */
     public void follow(Timing timing) {
         leader.follow(timing);
+        stalls.follow(timing);
+    }
+
+    private Optional<String> topicName(Uuid id) {
+        return broker.metadataCache().getTopicName(id);
     }
 
     /** What the quorum knows, once this controller has read there that it takes part. */
@@ -141,6 +165,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     public boolean stop(Duration limit) {
         leader.close();
         gate.close();
+        stalls.close();
         Thread shutdown = Thread.ofPlatform().daemon().name("broker-shutdown").start(() -> {
             broker.shutdown();
             controller.shutdown();

@@ -75,13 +75,41 @@ final class SilentMembers {
         }
     }
 
+    /**
+     * Removes the members that hold up the decision maker's task, although they are not silent.
+     *
+     * @return whether there were any
+     */
+    boolean removeStalled() throws ExecutionException, InterruptedException, TimeoutException {
+        List<Member> stalled = inTheWay(describe(LIMIT.toNanos()));
+        for (Member member : stalled) {
+            LOG.warn("the heartbeat log moves and nothing is decided, so {} leaves the group: {}",
+                    member.clientId(), leave(member));
+        }
+        return !stalled.isEmpty();
+    }
+
+    /** The one that has the task. If none has, those that have not done what the group asked of them. */
+    static List<Member> inTheWay(DescribedGroup group) {
+        List<Member> holders = group.members().stream()
+                .filter(member -> !member.assignment().activeTasks().isEmpty())
+                .toList();
+        return !holders.isEmpty()
+                ? holders
+                : group.members().stream().filter(member -> member.memberEpoch() < group.assignmentEpoch()).toList();
+    }
+
+    DescribedGroup describe(long withinNanos) throws ExecutionException, InterruptedException, TimeoutException {
+        return coordinator
+                .streamsGroupDescribe(context(ApiKeys.STREAMS_GROUP_DESCRIBE), List.of(QuorumSettings.APPLICATION))
+                .get(withinNanos, TimeUnit.NANOSECONDS)
+                .getFirst();
+    }
+
     private DescribedGroup loadedGroup(long deadline)
             throws ExecutionException, InterruptedException, TimeoutException {
         while (System.nanoTime() - deadline < 0) {
-            DescribedGroup group = coordinator
-                    .streamsGroupDescribe(context(ApiKeys.STREAMS_GROUP_DESCRIBE), List.of(QuorumSettings.APPLICATION))
-                    .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-                    .getFirst();
+            DescribedGroup group = describe(deadline - System.nanoTime());
             if (group.errorCode() == Errors.NONE.code()) {
                 return group;
             }

@@ -64,6 +64,17 @@ class SilentMembersTest {
         assertThat(requests).isEmpty();
     }
 
+    @Test
+    void whenNothingIsDecidedTheMemberWithTheTaskIsInTheWayOrElseOneThatIsBehind() {
+        Member behind = OpenTransactionsTest.member("a", false).setMemberEpoch(4);
+        Member standby = OpenTransactionsTest.member("b", false);
+        Member deciding = OpenTransactionsTest.member("c", true);
+
+        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(behind, standby, deciding))).containsExactly(deciding);
+        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(behind, standby))).containsExactly(behind);
+        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(standby))).isEmpty();
+    }
+
     private static DescribedGroup groupOf(String... nodes) {
         return new DescribedGroup()
                 .setMembers(Stream.of(nodes)

@@ -3,7 +3,7 @@ package dev.holdfast.quorum.topology;
 import dev.holdfast.encoding.input.Consumed;
 
 /**
- * A record that the decision maker cannot get past: an event could not be applied, or what was decided cannot be
+ * A record that the decision maker can neither get past nor refuse: an event could not be applied, or what was decided cannot be
  * written down. The same record would have the same effect on every node, so nobody may try again by itself.
  */
 public final class FatalTurn extends RuntimeException {
@@ -12,7 +12,7 @@ public final class FatalTurn extends RuntimeException {
 
     private final transient Consumed record;
 
-    FatalTurn(Consumed record, RuntimeException cause) {
+    FatalTurn(Consumed record, Throwable cause) {
         super("the decision maker cannot get past " + record.at() + ": " + cause, cause);
         this.record = record;
     }

@@ -11,11 +11,13 @@ final class Journalling implements Processor<String, Step, String, Step> {
 
     private final ValueCodec journal;
     private final EntityCodec entities;
+    private final OutputLimits limits;
     private ProcessorContext<String, Step> context;
 
     Journalling(ValueCodec journal, EntityCodec entities) {
         this.journal = journal;
         this.entities = entities;
+        this.limits = new OutputLimits(journal, entities);
     }
 
     @Override
@@ -26,13 +28,17 @@ final class Journalling implements Processor<String, Step, String, Step> {
     @Override
     public void process(Record<String, Step> record) {
         Step step = record.value();
-        try {
-            step.journal().write(
-                    step.record(), step.reading().input().body().summary(), step.turn().decisions(),
-                    step.turn().state(), journal, entities);
-        } catch (RuntimeException e) {
-            throw new FatalTurn(step.record(), e);
+        if (step.attempt(() -> write(step))) {
+            context.forward(record);
         }
-        context.forward(record);
+    }
+
+    private void write(Step step) {
+        if (step.isRefusable()) {
+            limits.check(step);
+        }
+        step.journal().write(
+                step.record(), step.reading().input().body().summary(), step.turn().decisions(),
+                step.turn().state(), journal, entities);
     }
 }

@@ -23,11 +23,8 @@ final class StageProcessor implements Processor<String, Step, String, Step> {
     @Override
     public void process(Record<String, Step> record) {
         Step step = record.value();
-        try {
-            stage.run(step.turn());
-        } catch (RuntimeException e) {
-            throw new FatalTurn(step.record(), e);
+        if (step.attempt(() -> stage.run(step.turn()))) {
+            context.forward(record);
         }
-        context.forward(record);
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.input.Consumed;
 import dev.holdfast.encoding.input.Reading;
 import dev.holdfast.encoding.journal.JournalLines;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One consumed record on its way through the processors.
@@ -14,11 +15,41 @@ import dev.holdfast.encoding.journal.JournalLines;
  * @param before the state that the turn began with
  * @param turn what the stages have made of it so far
  * @param journal its lines of the journal, once they are written
+ * @param failure why it went no further than the journal's processor; holds null while nothing has failed
  */
-record Step(Consumed record, Reading reading, ClusterState before, Turn turn, JournalLines journal) {
+record Step(
+        Consumed record, Reading reading, ClusterState before, Turn turn, JournalLines journal,
+        AtomicReference<Throwable> failure) {
 
     static Step begin(ClusterState state, Consumed record, Reading reading, JournalLines journal) {
-        return new Step(record, reading, state, new Turn(state, reading.input()), journal);
+        return new Step(record, reading, state, new Turn(state, reading.input()), journal, new AtomicReference<>());
+    }
+
+    /**
+     * Whether the record may be refused instead if this step fails. A heartbeat may not: its node holds a lease by it, and would be
+     * fenced while its guests run.
+     */
+    boolean isRefusable() {
+        return !reading.input().heartbeatLog() && reading.refused().isEmpty();
+    }
+
+    /**
+     * Does a part of the step that writes to no topic and no store.
+     *
+     * @return whether the step goes on
+     * @throws FatalTurn if the part fails and the record cannot be refused
+     */
+    boolean attempt(Runnable part) {
+        try {
+            part.run();
+            return true;
+        } catch (RuntimeException | StackOverflowError e) {
+            if (!isRefusable()) {
+                throw new FatalTurn(record, e);
+            }
+            failure.set(e);
+            return false;
+        }
     }
 
     /**

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 class FatalTurnTest {
 
     @Test
-    void aStageThatFailsNamesTheRecordItFailedOn() {
-        Position at = new Position("guest.specs", 7);
+    void aStageThatFailsOnAHeartbeatNamesTheRecordItFailedOn() {
+        Position at = new Position("node.heartbeats", 7);
         Consumed record = new Consumed(at, Instant.EPOCH, null, null, Map.of());
         Step step = Step.begin(ClusterState.EMPTY, record,
-                new Reading(new Input(at, false, "db", new Tombstone("db")), Optional.empty()),
+                new Reading(new Input(at, true, "db", new Tombstone("db")), Optional.empty()),
                 new JournalLines(JournalHead.NONE, CheckpointPlan.HOURLY, Instant.EPOCH));
         StageProcessor processor = new StageProcessor(turn -> {
             throw new IllegalStateException("the event cannot be applied");
@@ -33,8 +33,22 @@ class FatalTurnTest {
 
         Throwable thrown = catchThrowable(() -> processor.process(new Record<>("db", step, 0)));
 
-        assertThat(thrown).isInstanceOf(FatalTurn.class).hasMessageContaining("guest.specs@7")
+        assertThat(thrown).isInstanceOf(FatalTurn.class).hasMessageContaining("node.heartbeats@7")
                 .hasRootCauseMessage("the event cannot be applied");
         assertThat(((FatalTurn) thrown).record().at()).isEqualTo(at);
+    }
+
+    @Test
+    void onAnyOtherRecordTheStepEndsSoThatTheRecordCanBeRefused() {
+        Position at = new Position("guest.specs", 7);
+        Step step = Step.begin(ClusterState.EMPTY, new Consumed(at, Instant.EPOCH, null, null, Map.of()),
+                new Reading(new Input(at, false, "db", new Tombstone("db")), Optional.empty()),
+                new JournalLines(JournalHead.NONE, CheckpointPlan.HOURLY, Instant.EPOCH));
+
+        new StageProcessor(turn -> {
+            throw new StackOverflowError();
+        }).process(new Record<>("db", step, 0));
+
+        assertThat(step.failure().get()).isInstanceOf(StackOverflowError.class);
     }
 }

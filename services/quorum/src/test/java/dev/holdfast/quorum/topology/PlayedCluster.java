@@ -193,7 +193,7 @@ public final class PlayedCluster implements AutoCloseable {
         pipe(topic, new TestRecord<>(key, value));
     }
 
-    private void pipe(Topic topic, TestRecord<byte[], byte[]> record) {
+    void pipe(Topic topic, TestRecord<byte[], byte[]> record) {
         if (topic.equals(TopicCatalogue.NODE_HEARTBEATS)) {
             logEnd++;
         }
