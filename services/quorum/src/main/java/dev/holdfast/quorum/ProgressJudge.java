@@ -16,8 +16,8 @@ final class ProgressJudge {
     static final Duration STANDBY_LIMIT = Duration.ofSeconds(15);
 
     /** The most that counts between two sightings. If they are further apart, Kafka did not answer: the log stood still. */
-    private static final Duration ACTIVE_STEP = Duration.ofMillis(750);
-    private static final Duration STANDBY_STEP = Duration.ofMillis(2_500);
+    private static final Duration ACTIVE_STEP = Duration.ofMillis(1_250);
+    private static final Duration STANDBY_STEP = Duration.ofMillis(4_500);
 
     private static final int MOST_DOUBLINGS = 3;
 

@@ -20,7 +20,8 @@ final class ProgressWatch {
     private static final TopicPartition OUT = partition(TopicCatalogue.AUDIT_JOURNAL);
 
     /** A standby has far more time than the active task, and each question is a request to the leading broker. */
-    private static final int STANDBY_ASKS_EVERY = 4;
+    private static final int STANDBY_ASKS_EVERY = 8;
+    private static final int ACTIVE_ASKS_EVERY = 2;
     /** Some 20 s. Looks are counted, not time, so that a stall of the whole process is not held against the thread. */
     private static final int POLLS_COUNTED_EVERY = 40;
 
@@ -43,7 +44,7 @@ final class ProgressWatch {
 
     /** Looks once. If Kafka does not answer, nothing is known and nothing is held against the client. */
     boolean isStuck() throws InterruptedException {
-        if (looks++ % STANDBY_ASKS_EVERY != 0 && !client.isActive()) {
+        if (looks++ % (client.isActive() ? ACTIVE_ASKS_EVERY : STANDBY_ASKS_EVERY) != 0) {
             return false;
         }
         try {

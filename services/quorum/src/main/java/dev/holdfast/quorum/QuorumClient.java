@@ -77,7 +77,7 @@ final class QuorumClient {
                 .sum();
     }
 
-    /** Records restored so far: a long restore is progress too. */
+    /** Grows while state is restored: that is progress too, also when there is nothing to restore. */
     long restored() {
         return restored.get();
     }
@@ -116,6 +116,7 @@ final class QuorumClient {
     private final class Restoring implements StateRestoreListener {
         @Override
         public void onRestoreStart(TopicPartition partition, String store, long from, long to) {
+            restored.incrementAndGet();
             LOG.info("restoring {} records of {}", to - from, partition);
         }
 

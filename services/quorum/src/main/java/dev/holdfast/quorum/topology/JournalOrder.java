@@ -71,7 +71,9 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
         Step step = decide(passed, record.timestamp());
         Throwable failure = step.failure().get();
         if (failure != null) {
-            LOG.error("{} is refused, because the decision on it failed", passed.at(), failure);
+            if (!(failure instanceof OutputLimits.Exceeded)) {
+                LOG.error("{} is refused, because the decision on it failed", passed.at(), failure);
+            }
             step = decide(passed.refused(reasonOf(failure)), record.timestamp());
         }
         ClusterState next = step.turn().state();

@@ -8,8 +8,10 @@ import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.journal.EntityCodec;
+import dev.holdfast.encoding.journal.StateEntities;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ class OutputLimitsTest {
     }
 
     private static ClusterState stateOf(int bytes) {
-        return ClusterState.EMPTY.withAnswered(List.of("x".repeat(bytes)));
+        return StateEntities.assemble(
+                List.of(new ClusterView(null, false, null, null, 0, List.of("x".repeat(bytes)))));
     }
 }
