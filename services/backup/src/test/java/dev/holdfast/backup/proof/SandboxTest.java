@@ -169,6 +169,18 @@ class SandboxTest {
     }
 
     @Test
+    void aCopyThatRefusesItsProbeFails() throws Exception {
+        Proof proof = node.prove(ProofNode.spec("""
+                name: shop
+                command: [sleep, "1000"]
+                port: 8080
+                probe: {kind: command, command: [sh, -c, "echo no such table; exit 77"], startWithin: 1s}
+                """));
+
+        assertThat(proof.verdict()).isEqualTo(Verdict.FAILED);
+    }
+
+    @Test
     void aRunningCopyYieldsToItsNode() throws Exception {
         node.progress = (step, done, total) -> {
             if (step.startsWith("waiting")) {

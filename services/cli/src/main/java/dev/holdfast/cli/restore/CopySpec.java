@@ -131,7 +131,8 @@ final class CopySpec {
                 cards,
                 machine.agent(),
                 machine.clock(),
-                machine.accelerator());
+                machine.accelerator(),
+                machine.freeze());
     }
 
     /** Far from the original's port, which has its neighbours: 5432 becomes 15432. */

@@ -41,6 +41,7 @@ final class SqlRefusals {
     private static final List<String> WORDS = List.of(
             "could not be verified",
             "hostname verification failed",
+            "Failed load keyStore",
             "database alias does not exist",
             "No suitable driver");
 
