@@ -167,6 +167,7 @@ final class Examination {
             if (Files.isDirectory(here.kafka()) && Files.isDirectory(here.volumes())) {
                 checks.addAll(DiskChecks.of(node, here, beat));
                 openFolder(node, here.root()).ifPresent(checks::add);
+                DatasetCheck.of(config, node, here).ifPresent(checks::add);
             }
             here.secrets().certificates().entrySet().stream()
                     .min(Map.Entry.comparingByValue())

@@ -13,6 +13,7 @@ import dev.holdfast.view.overview.GuestLines;
 import dev.holdfast.view.overview.Overview;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,6 +86,7 @@ public record Fact(String name, String value) {
         return policy == null
                 ? ""
                 : "to " + policy.to() + " every " + DurationText.of(policy.every())
+                        + (policy.at() == null ? "" : " at " + policy.at() + " " + Objects.requireNonNullElse(policy.zone(), "UTC"))
                         + (policy.prove() == null
                                 ? ", proofs are off"
                                 : ", a proof every " + DurationText.of(policy.prove()));

@@ -26,7 +26,7 @@ class PreparationTest {
     private Path volume;
 
     @Test
-    void anEmptyDiskIsMadeOnceAndTakesNoRoom() throws IOException {
+    void anEmptyDiskIsMadeOnceAndGrowsAndNeverShrinks() throws IOException {
         MachineSpec machine = with(new MachineDisk("new/system.raw", Bus.VIRTIO, Kind.DISK, 10L << 30));
 
         new Disks(volume).prepare(machine);
@@ -34,8 +34,11 @@ class PreparationTest {
         Path disk = volume.resolve("new/system.raw");
         assertThat(Files.size(disk)).isEqualTo(10L << 30);
         Files.writeString(disk, "a system");
-        new Disks(volume).prepare(machine);
-        assertThat(Files.readString(disk)).isEqualTo("a system");
+        for (long size : new long[] {2 << 20, 1 << 20}) {
+            new Disks(volume).prepare(with(new MachineDisk("new/system.raw", Bus.VIRTIO, Kind.DISK, size)));
+            assertThat(disk).hasSize(2 << 20);
+        }
+        assertThat(Files.readString(disk).substring(0, 9)).isEqualTo("a system\0");
     }
 
     @Test
