@@ -93,6 +93,8 @@ class CostsIT {
         assertThat(answer.get("accepted").asBoolean()).isTrue();
         assertThat(answer.get("unprotected")).extracting(JsonNode::asText).containsExactly(guest);
         assertThat(answer.get("warnings").get(0).asText()).contains("Guest " + guest + " is left unprotected");
+        assertThat(cluster.holdfast("status").text())
+                .containsIgnoringCase("if " + cluster.owner() + " fails, " + guest + " cannot start");
         cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", one);
         cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", other);
     }

@@ -6,6 +6,7 @@ import dev.holdfast.cli.verb.Group;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -28,9 +29,9 @@ class VerbCostsTest {
             "--force",
             """
             node drain, node maintenance, node address, fence test, fence off, watchdog test, drill,
-            settings rehearse, security revoke, guest switchover""",
+            settings rehearse, security revoke""",
             WARNS,
-            "node kill, node remove, node replace, guest start, guest ignore, replicate pause",
+            "node kill, node remove, node replace, guest start, guest ignore, guest switchover, replicate pause",
             "warns by the forecast for the new specification",
             "guest add, guest set, guest import",
             MEANS_IT,
@@ -43,7 +44,8 @@ class VerbCostsTest {
             alerts set, alerts test, alerts show, alerts silence, alerts resume, alerts off,
             trouble list, trouble claim, trouble release, node list, node run, node ssh-key, node start, node add,
             fence set, fence secret, fence list, fence check, fence on, fence unset,
-            guest list, guest show, guest console, replicas, replicas drop, replicate now, replicate resume,
+            guest list, guest show, guest console, guest maintenance,
+            replicas, replicas drop, replicate now, replicate resume,
             backup target set, backup target check, backup target list, backup target renew, backup now, backup prove,
             backup list, backup proofs, backup ls, backup get, backup thin, backup space,
             settings show, settings set, settings gap, schemas list, schemas register,
@@ -62,9 +64,13 @@ class VerbCostsTest {
 
     @Test
     void eachVerbHasOneAnswer() {
-        assertThat(VERBS.values().stream().flatMap(VerbCostsTest::split))
-                .as("A new verb that takes a vote, a replica or room away calls costs(). Add each new verb to VERBS")
-                .containsExactlyInAnyOrderElementsOf(COMMANDS.keySet());
+        List<String> answered =
+                VERBS.values().stream().flatMap(VerbCostsTest::split).toList();
+
+        assertThat(COMMANDS.keySet().stream().filter(verb -> !answered.contains(verb)))
+                .as("Add each new verb to VERBS. One that takes a vote, a replica or room away calls costs()")
+                .isEmpty();
+        assertThat(answered).doesNotHaveDuplicates().isSubsetOf(COMMANDS.keySet());
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.cost.Plan;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Command;
 final class GuestIgnore extends GuestChange {
 
     @Override
-    protected void weigh(ClusterAccess access, Change change, String guest) {
+    protected void weigh(ClusterAccess access, String guest) {
         costs().warn(access, Plan.of(new OperatorCommand.RequestIgnore(guest)));
     }
 

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.cost.Plan;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Command;
 final class GuestStart extends GuestChange {
 
     @Override
-    protected void weigh(ClusterAccess access, Change change, String guest) {
+    protected void weigh(ClusterAccess access, String guest) {
         costs().warn(access, Plan.of(new OperatorCommand.RequestStart(guest)));
     }
 

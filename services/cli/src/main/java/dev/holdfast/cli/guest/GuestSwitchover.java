@@ -1,14 +1,11 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Moves a guest without loss. */
@@ -22,12 +19,9 @@ final class GuestSwitchover extends GuestChange {
     @Option(names = "--to", paramLabel = "NODE", description = "Target node. Default: the best node that has a replica")
     private String to;
 
-    @Mixin
-    private Force force;
-
     @Override
-    protected void weigh(ClusterAccess access, Change change, String guest) {
-        costs().require(access, Plan.of(request(guest)), force, change);
+    protected void weigh(ClusterAccess access, String guest) {
+        costs().warn(access, Plan.of(request(guest)));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.replica;
 
-import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.cost.Plan;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Command;
 final class ReplicatePause extends GuestChange {
 
     @Override
-    protected void weigh(ClusterAccess access, Change change, String guest) {
+    protected void weigh(ClusterAccess access, String guest) {
         costs().warn(access, Plan.of(new OperatorCommand.PauseReplication(guest)));
     }
 

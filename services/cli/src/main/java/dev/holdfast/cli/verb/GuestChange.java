@@ -18,12 +18,12 @@ public abstract class GuestChange extends Verb {
     protected abstract Operator.Answer ask(Operator operator, String guest);
 
     /** Says what it will cost, if it can cost anything. */
-    protected void weigh(ClusterAccess access, Change asked, String name) {}
+    protected void weigh(ClusterAccess access, String name) {}
 
     @Override
     public final Integer call() {
         try (ClusterAccess access = access()) {
-            weigh(access, change, guest);
+            weigh(access, guest);
             return Change.show(screen(), ask(change.operator(access), guest));
         }
     }

@@ -42,21 +42,12 @@ final class CostNotes {
 
     private static Question byTarget(Question question, Intent intent, Overview overview) {
         List<String> facts = new ArrayList<>(question.facts());
-        List<String> refusals = new ArrayList<>();
-        List<Question.Choice> choices = new ArrayList<>();
         for (Question.Choice choice : question.choices()) {
-            Cost cost = cost(Form.request(intent, choice.value(), null), overview);
-            if (cost.isRefused()) {
-                refusals.add("Not to node " + choice.value() + ": " + String.join(" ", cost.losses()));
-            } else {
-                choices.add(choice);
-                cost.warnings().forEach(warning -> facts.add("If you choose node " + choice.value() + ": " + warning));
-            }
+            cost(Form.request(intent, choice.value(), null), overview)
+                    .warnings()
+                    .forEach(warning -> facts.add("If you choose node " + choice.value() + ": " + warning));
         }
-        facts.addAll(refusals);
-        return choices.isEmpty()
-                ? Question.impossible("No node can take " + intent.name() + " now", refusals)
-                : new Question(question.title(), facts, question.warning(), choices, question.submit());
+        return new Question(question.title(), facts, question.warning(), question.choices(), question.submit());
     }
 
     private static Cost cost(OperatorCommand.Request request, Overview overview) {

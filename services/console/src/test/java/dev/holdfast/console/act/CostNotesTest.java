@@ -24,8 +24,8 @@ class CostNotesTest {
     }
 
     private static final Map<Answer, List<Act>> BUTTONS = Map.of(
-            Answer.REFUSES, List.of(Act.MAINTENANCE_ON, Act.SWITCH_OVER),
-            Answer.WARNS, List.of(Act.START),
+            Answer.REFUSES, List.of(Act.MAINTENANCE_ON),
+            Answer.WARNS, List.of(Act.START, Act.SWITCH_OVER),
             Answer.MEANS_IT, List.of(Act.STOP, Act.CLEAR, Act.ACCEPT_LOSS, Act.CONFIRM_OFF),
             Answer.FREE,
                     List.of(

@@ -4,35 +4,24 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Observation;
 import java.time.Duration;
-import java.util.Optional;
 
-/**
- * A switchover as if it were over.
- *
- * @param state in which the guest takes room on the target alone, and has left a replica behind
- */
-record Arrival(ClusterState state, String guest, String target) {
+/** A switchover as if it were over: the guest takes room on the target alone, and has left a replica behind. */
+final class Arrival {
 
-    /** Empty if the request does not move the guest now. */
-    static Optional<Arrival> of(DryRun run, String guest) {
+    private Arrival() {}
+
+    /** The state after that switchover; the one after its request if the guest does not move now. */
+    static ClusterState after(DryRun run, String guest) {
         return run.events(GuestEvent.StopGuest.class)
                 .filter(stop -> stop.guest().equals(guest))
                 .findFirst()
-                .flatMap(stop -> Move.plannedTarget(stop.reason())
-                        .map(target -> new Arrival(arrived(run.after(), stop, target), guest, target)));
-    }
-
-    /** What the target's own check says against the start. */
-    Optional<String> lack() {
-        return Optional.ofNullable(state.guests().get(guest).lacks().get(target))
-                .filter(_ -> NodeChecks.isCurrent(state.node(target)))
-                .map(lack -> target + " " + lack);
+                .flatMap(stop -> Move.plannedTarget(stop.reason()).map(target -> arrived(run.after(), stop, target)))
+                .orElse(run.after());
     }
 
     private static ClusterState arrived(ClusterState state, GuestEvent.StopGuest stop, String target) {

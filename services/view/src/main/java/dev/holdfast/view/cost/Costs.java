@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,7 +51,7 @@ public final class Costs {
         // A node that is not live cannot be drained, and is stopped all the same.
         boolean isRefusedByCluster = run != null && plan.effect() != Effect.STOP && run.isRefused();
         Map<String, String> unprotected =
-                isRefusedByCluster ? new TreeMap<>() : follow(run == null ? before : moved(run));
+                isRefusedByCluster ? new TreeMap<>() : follow(run == null ? before : after(run));
         Votes votes = Votes.without(facts, plan.nodes());
         boolean takesVote = plan.effect().takesVotes() && plan.nodes().stream().anyMatch(this::mayVote);
         boolean losesQuorum = takesVote && votes.spare() < 0;
@@ -75,7 +74,7 @@ public final class Costs {
 
     /** Follows each guest to where it would go. Returns those that are unprotected there. */
     private Map<String, String> follow(ClusterState after) {
-        Protection protection = new Protection(before, away(before), ages);
+        LostProtection protection = new LostProtection(before, away(before), ages);
         if (plan.effect() == Effect.FORGET) {
             return protection.lostWith(plan.nodes());
         }
@@ -90,7 +89,7 @@ public final class Costs {
             Gap gap = stranded.get(guest.name());
             if (plan.nodes().stream().anyMatch(node -> runsOn(guest, node))) {
                 leave(guest, gap, away);
-            } else if (gap != null && guest.phase() instanceof GuestPhase.Stopping && !plan.nodes().isEmpty()) {
+            } else if (gap != null && guest.phase() instanceof GuestPhase.Stopping && protection.couldLeave(gap)) {
                 end(guest, Ending.NO_NODE, "it is moving, and " + noNode(gap));
             }
         }
@@ -106,7 +105,7 @@ public final class Costs {
         } else if (!guest.isWanted()) {
             stays.put(guest.name(), "it is ignored");
         } else if (plan.effect() == Effect.STOP && !givesGuestsAway()) {
-            end(guest, Ending.WITH_NODE, node + " stops without a drain");
+            end(guest, Ending.WITH_NODE, "it stops with " + node);
         } else if (gap != null && (plan.effect() == Effect.CUT || guest.phase() instanceof GuestPhase.Stopping)) {
             end(guest, Ending.NO_NODE, noNode(gap));
         } else if (gap != null) {
@@ -121,15 +120,10 @@ public final class Costs {
                 && drain.policy().resolved(drain.reboot()) != ShutdownPolicy.FREEZE;
     }
 
-    /** The state after the request; after a switchover as if the guest had arrived. */
-    private ClusterState moved(DryRun run) {
-        if (!(plan.request() instanceof OperatorCommand.Switchover)) {
-            return run.after();
-        }
-        Optional<Arrival> arrival = Arrival.of(run, plan.request().target());
-        arrival.flatMap(Arrival::lack)
-                .ifPresent(lack -> end(before.guests().get(plan.request().target()), Ending.NO_NODE, lack));
-        return arrival.map(Arrival::state).orElse(run.after());
+    private ClusterState after(DryRun run) {
+        return plan.request() instanceof OperatorCommand.Switchover move
+                ? Arrival.after(run, move.guest())
+                : run.after();
     }
 
     /** The first reason stands. */

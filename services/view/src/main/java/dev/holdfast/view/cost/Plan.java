@@ -69,7 +69,6 @@ public record Plan(OperatorCommand.Request request, Effect effect, Set<String> n
             case OperatorCommand.CutPower _ -> new Plan(request, Effect.CUT, node, ITS_OWN);
             case OperatorCommand.DrillNode _ -> new Plan(request, Effect.CUT, node, Set.of());
             case OperatorCommand.ReplaceNode _ -> new Plan(request, Effect.FORGET, node, ALL);
-            case OperatorCommand.Switchover _ -> new Plan(request, Effect.NONE, Set.of(), Set.of());
             default -> new Plan(request, Effect.NONE, Set.of(), ALL);
         };
     }

@@ -170,6 +170,15 @@ class CostsTest {
     }
 
     @Test
+    void aGuestThatEndsForAnotherReasonIsNotTheCostOfThisAct() {
+        CostFacts facts = new Situation(Situation.guest("db", null, "a"), "a", "b", "c").facts();
+        ClusterState stopping =
+                DryRun.of(facts.state(), shutdown("a", ShutdownPolicy.FAILOVER)).after();
+
+        assertThat(answer(Costs.of(CostFacts.of(stopping), plan("maintenance c")))).isEqualTo("-");
+    }
+
+    @Test
     void aSwitchoverThatTakesTheLastRoomOfAnotherGuestNamesIt() {
         CostFacts facts = Situation.well()
                 .then(new Action.Declare(Situation.guest("web", null, "a", "c")), 20)
