@@ -3,11 +3,13 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -39,6 +41,13 @@ class CostsIT {
         others.remove(cluster.owner());
         one = others.getFirst();
         other = others.getLast();
+    }
+
+    @AfterEach
+    void endMaintenance() {
+        cluster.state().orElseThrow().nodes().values().stream()
+                .filter(NodeState::maintenance)
+                .forEach(node -> cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", node.name()));
     }
 
     @AfterAll
@@ -95,7 +104,5 @@ class CostsIT {
         assertThat(answer.get("warnings").get(0).asText()).contains("Guest " + guest + " is left unprotected");
         assertThat(cluster.holdfast("status").text())
                 .containsIgnoringCase("if " + cluster.owner() + " fails, " + guest + " cannot start");
-        cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", one);
-        cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", other);
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class VerbCostsTest {
 
     private static final String WARNS = "warns";
-    private static final String MEANS_IT = "its purpose is to stop or restart what it names, or it says the loss itself";
+    private static final String MEANS_IT = "stops or starts what it names, and means that";
     private static final String FREE = "takes no vote, replica or room, and stops no guest";
 
     /** A flag as the answer: refused if guests would end, unless that flag is given. */
@@ -36,7 +36,7 @@ class VerbCostsTest {
             "guest add, guest set, guest import",
             MEANS_IT,
             """
-            down, security enable, fence confirm, guest stop, guest disable, guest remove, guest clear,
+            down, security enable, fence confirm, guest stop, guest disable, guest remove, guest rename, guest clear,
             guest accept-loss, accept-loss, backup restore, links cut, links silence, links delay""",
             FREE,
             """

@@ -104,7 +104,9 @@ public final class CostCheck {
             try {
                 CostFacts facts = reader.read(plan);
                 Cost found = Costs.of(facts, plan);
-                if (isLast || !found.isRefused() || found.isRefusedByCluster() || !facts.hasDoubtsBeside(plan.nodes())) {
+                boolean mayPass =
+                        found.isRefused() && !found.isRefusedByCluster() && facts.hasDoubtsBeside(plan.nodes());
+                if (isLast || !mayPass) {
                     return found;
                 }
             } catch (Failure failure) {

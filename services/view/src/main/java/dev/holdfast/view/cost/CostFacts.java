@@ -1,5 +1,6 @@
 package dev.holdfast.view.cost;
 
+import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;
@@ -28,6 +29,10 @@ public record CostFacts(ClusterState state, LastBeats beats, Set<String> silent,
     /** Of an overview that is current. */
     public static CostFacts of(Overview overview) {
         return new CostFacts(overview.state(), overview.beats(), Set.of(), Set.of());
+    }
+
+    BeatClocks clocks() {
+        return new BeatClocks(node -> beats.of(node).map(LastBeats.Beat::beat));
     }
 
     /** Whether a node other than those may count again in a moment. */

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
+import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -36,7 +37,7 @@ public final class Costs {
 
     private Costs(CostFacts facts, Plan plan) {
         this.facts = facts;
-        this.before = facts.state();
+        this.before = NodeChecks.aged(facts.state(), facts.clocks());
         this.plan = plan;
         this.ages = new ReplicaAges(facts);
     }

@@ -2,12 +2,10 @@ package dev.holdfast.view.cost;
 
 import dev.holdfast.core.decide.PlacementRules;
 import dev.holdfast.core.guest.DurationText;
-import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.output.Span;
-import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +17,7 @@ final class ReplicaAges {
     private final Map<String, Map<String, Duration>> ages;
 
     ReplicaAges(CostFacts facts) {
-        this.ages = new BeatClocks(node -> facts.beats().of(node).map(LastBeats.Beat::beat)).copies(facts.state());
+        this.ages = facts.clocks().copies(facts.state());
     }
 
     /** Says so if the newest replica that a failover could use is late. */
