@@ -37,8 +37,10 @@ final class StartChecks {
         }
         List<String> says = new ArrayList<>(able.isEmpty() ? List.of() : List.of("can run on " + String.join(", ", able)));
         says.addAll(lacking);
-        if (!unknown.isEmpty()) {
+        if (NodeChecks.areOn(state) && !unknown.isEmpty()) {
             says.add("no current readiness check of " + String.join(", ", unknown));
+        } else if (says.isEmpty()) {
+            says.add("heartbeats show no lack; the nodes check the rest after 'schemas register'");
         }
         return Optional.of(Check.of(
                 verdict(lacking.size(), able.size() + unknown.size()),

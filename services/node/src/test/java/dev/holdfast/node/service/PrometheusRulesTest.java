@@ -9,6 +9,7 @@ import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.Timing;
@@ -130,7 +131,7 @@ class PrometheusRulesTest {
                     new CopyStatus("db", "b", Optional.of(Duration.ofSeconds(1)), 1, Duration.ofSeconds(1), 0, false, 1, 0,
                             OptionalLong.of(1)));
             node.pool = new PoolHealth("tank", PoolState.ONLINE, 2, 1, 0, Measures.NOW, "");
-            node.nodes = List.of(NodeState.absent("a"));
+            node.nodes = List.of(NodeState.absent("a").withReadiness(new NodeReadiness(new Incarnation(1, 1), Duration.ZERO, 0)));
             node.certificates = Map.of("heartbeat", Measures.NOW.plusSeconds(60));
             node.guests = List.of(BackupMetricsTest.backedUp());
             node.lag = OptionalLong.of(0);
