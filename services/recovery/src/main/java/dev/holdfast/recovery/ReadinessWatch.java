@@ -187,11 +187,11 @@ public final class ReadinessWatch implements AutoCloseable {
         List<GuestState> machines =
                 allowed.stream().filter(guest -> guest.machineBytes() > 0).toList();
         long bytes = memory.bytes(node.node(), machines);
-        newest = new ReadinessReport(node.node(), node.incarnation(), clock.get(), memory.rounded(bytes), lacks);
-        isDue |= filed == null
-                || !filed.lacks().equals(lacks)
-                || !machines.isEmpty() && memory.hasLeft(filed.memoryBytes(), bytes)
-                || hasPassed(NodeChecks.REPEATED_AFTER, filed);
+        // Each new figure is a decision on the log.
+        boolean isNews = filed == null || !machines.isEmpty() && memory.hasLeft(filed.memoryBytes(), bytes);
+        long reported = isNews ? memory.rounded(bytes) : filed.memoryBytes();
+        newest = new ReadinessReport(node.node(), node.incarnation(), clock.get(), reported, lacks);
+        isDue |= isNews || !filed.lacks().equals(lacks) || hasPassed(NodeChecks.REPEATED_AFTER, filed);
     }
 
     private Optional<String> lack(GuestSpec spec) {

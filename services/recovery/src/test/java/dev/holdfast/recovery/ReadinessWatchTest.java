@@ -79,6 +79,7 @@ class ReadinessWatchTest {
             after(60);
         }
         assertThat(filed).extracting(report -> report.at().toMinutes()).containsExactly(1L, 11L, 21L);
+        assertThat(filed.getLast().memoryBytes()).isEqualTo(filed.getFirst().memoryBytes());
     }
 
     @Test
