@@ -39,6 +39,7 @@ final class DataDeletion {
     private final Map<String, String> failures = new TreeMap<>();
     private ClusterState state;
     private String storageName;
+    private long newest;
 
     DataDeletion(String guest, ClusterAccess access) {
         this.guest = guest;
@@ -72,14 +73,18 @@ final class DataDeletion {
                 operator.withdraw(guest);
             }
             Duration patience = change.timeout().plus(known == null ? Duration.ZERO : known.spec().stopGrace());
-            Waiting.until(() -> isOver(events), patience, LOOK);
+            Waiting.until(() -> isOver(answer, events), patience, LOOK);
             return show(answer, screen);
         }
     }
 
-    private boolean isOver(Timeline events) {
+    /** The state and the events are two topics: each may be read a moment before the other. */
+    private boolean isOver(Operator.Answer accepted, Timeline events) {
         state = reader.read().orElseThrow().state();
         for (Occurrence each : events.readToEnd()) {
+            if (each instanceof Occurrence.Decided decided) {
+                newest = Math.max(newest, decided.decision().sequence());
+            }
             if (each instanceof Occurrence.Decided decided
                     && decided.decision().event() instanceof StorageEvent.DeletionAnswered answer
                     && answer.storedAs().equals(storageName)) {
@@ -89,7 +94,9 @@ final class DataDeletion {
                 }
             }
         }
-        return pending().stream().allMatch(node -> failures.containsKey(node) || !state.node(node).isLive());
+        return state.answered().contains(accepted.id())
+                && newest >= state.decisions()
+                && pending().stream().allMatch(node -> failures.containsKey(node) || !state.node(node).isLive());
     }
 
     private List<String> pending() {

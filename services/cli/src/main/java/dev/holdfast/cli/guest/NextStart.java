@@ -29,7 +29,7 @@ final class NextStart {
     static final Map<String, Effect> FIELDS = table(Map.of(
             Effect.AT_ONCE,
             """
-            requestedState maxDataLoss drill machine.disks.size machine.freeze
+            requestedState maxDataLoss drill machine.disks.size
             probe.kind probe.path probe.leastStatus probe.mostStatus probe.url probe.user probe.password probe.query
             probe.command probe.interval probe.timeout probe.failuresBeforeDown probe.startWithin
             restart.maxRestarts restart.window restart.backOff restart.maxBackOff restart.maxRelocations
@@ -45,7 +45,7 @@ final class NextStart {
             replication.interval replication.maxPause replication.keep replication.keepTargets
             replication.freeze replication.thaw replication.hookTimeout replication.onHookFailure
             machine.memory machine.cpus machine.cpu machine.type machine.firmware machine.agent machine.clock
-            machine.accelerator machine.disks.file machine.disks.kind machine.disks.bus
+            machine.freeze machine.accelerator machine.disks.file machine.disks.kind machine.disks.bus
             machine.network.bridge machine.network.forward machine.network.mac machine.network.model
             """,
             Effect.REFUSED,

@@ -75,8 +75,9 @@ public final class SpecEdit {
      */
     public GuestSpec done() {
         GuestSpec spec = SpecText.accepted(GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command));
+        boolean hasAgent = spec.machine() != null && spec.machine().agent();
         for (String field : ofHook) {
-            if (!((Map<?, ?>) GuestSpecText.fields(spec).get("replication")).containsKey(field)) {
+            if (spec.replication().hook() == null && !(hasAgent && field.equals("hookTimeout"))) {
                 throw Failure.badInput("replication." + field + " has no effect without a hook. Set replication.freeze with it");
             }
         }

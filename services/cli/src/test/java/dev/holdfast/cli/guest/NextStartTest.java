@@ -1,0 +1,128 @@
+package dev.holdfast.cli.guest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Fold;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.view.Failure;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every field of a guest has an answer to a change while it runs. */
+class NextStartTest {
+
+    /** Components that the file calls otherwise, by the path that their outer ones have in the file. */
+    private static final Map<String, String> IN_FILE = Map.ofEntries(
+            Map.entry("runAs", ""),
+            Map.entry("limits", ""),
+            Map.entry("network", ""),
+            Map.entry("memoryBytes", "memory"),
+            Map.entry("milliCpus", "cpus"),
+            Map.entry("interfaceName", "interface"),
+            Map.entry("prefix", "address"),
+            Map.entry("probe.timing", "probe"),
+            Map.entry("replication.hook", "replication"),
+            Map.entry("replication.timeout", "replication.hookTimeout"),
+            Map.entry("replication.onFailure", "replication.onHookFailure"),
+            Map.entry("machine.memoryBytes", "machine.memory"),
+            Map.entry("machine.disks.sizeBytes", "machine.disks.size"));
+
+    private static final GuestSpec MACHINE = SpecText.accepted(GuestSpecFile.parse("vm", """
+            name: vm
+            machine: {memory: 1GiB, disks: [{file: a.raw, size: 1GiB}, {file: b.raw}], network: [{bridge: br0}]}
+            port: 22
+            probe: {kind: tcp}
+            """));
+
+    @Test
+    void theTableNamesEveryComponentOfASpecificationAndNothingElse() {
+        Set<String> fields = new TreeSet<>();
+        walk("", GuestSpec.class, fields);
+
+        assertThat(NextStart.FIELDS).containsOnlyKeys(fields);
+    }
+
+    private static void walk(String path, Type type, Set<String> fields) {
+        if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
+            walk(path, list.getActualTypeArguments()[0], fields);
+        } else if (type instanceof Class<?> kinds && kinds.isInterface() && kinds.isSealed()) {
+            fields.add(path + ".kind");
+            Stream.of(kinds.getPermittedSubclasses()).forEach(kind -> walk(path, kind, fields));
+        } else if (type instanceof Class<?> section && section.isRecord()) {
+            for (RecordComponent component : section.getRecordComponents()) {
+                String inner = (path.isEmpty() ? "" : path + ".") + component.getName();
+                walk(IN_FILE.getOrDefault(inner, inner), component.getGenericType(), fields);
+            }
+        } else {
+            fields.add(path);
+        }
+    }
+
+    @Test
+    void whatItCallsRefusedIsRefused() {
+        NextStart.FIELDS.forEach((field, effect) -> {
+            if (effect == NextStart.Effect.REFUSED) {
+                assertThatThrownBy(() -> new SpecEdit(MACHINE).set(field + "=other")).isInstanceOf(Failure.class);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "machine.disks.0.size=2GiB, ''",
+        "machine.disks.1.size=2GiB, ''",
+        "machine.disks.1.bus=sata, machine",
+        "machine.network.0.model=e1000, machine",
+        "machine.agent=true probe.kind=agent, machine probe",
+        "nodes.allowed=[a], ''",
+        "nodes.allowed=[b], nodes.allowed",
+        "restart.retryError=none, ''",
+        "environment.A=c stopGrace=1s, environment stopGrace"
+    })
+    void whatWaitsForTheNextStartOfAGuestOnNodeAIsNamed(String assignments, String later) {
+        ClusterState declared = Fold.apply(ClusterState.EMPTY, new GuestEvent.GuestDeclared("vm", MACHINE));
+        GuestState running = Fold.apply(declared, new GuestEvent.StartGuest("vm", 1, "a", new Incarnation(1, 1), true, MACHINE))
+                .guests()
+                .get("vm");
+        SpecEdit edit = new SpecEdit(MACHINE);
+        Stream.of(assignments.split(" ")).forEach(edit::set);
+
+        assertThat(String.join(" ", NextStart.of(running, edit.done()))).isEqualTo(later);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "replication.onHookFailure=take, no effect without a hook",
+        "replication.hookTimeout=5s, no effect without a hook",
+        "machine.disks.2.size=1GiB, counted from 0",
+        "name=other, guest rename vm NEW"
+    })
+    void whatWouldHaveNoEffectIsRefused(String assignment, String why) {
+        assertThatThrownBy(() -> new SpecEdit(MACHINE).set(assignment).done()).hasMessageContaining(why);
+    }
+
+    @Test
+    void aKindOfVolumeThatTheClusterLacksIsRefused() {
+        GuestSpec onZfs = new SpecEdit(MACHINE).set("volume=zfs").done();
+
+        SpecChange.requireStorage(MACHINE, onZfs, VolumeKind.ZFS);
+        assertThatThrownBy(() -> SpecChange.requireStorage(MACHINE, onZfs, VolumeKind.DIRECTORY))
+                .hasMessageContaining("would not start again");
+    }
+}
