@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The value that stands for a record that was too large: a line of text that says why, then the beginning of the value. No release
- * takes it for one of our records or for a removal.
+ * The value that stands for a record that was too large: a line of text that says why, then the beginning of the value.
+ * No release takes it for one of our records or for a removal.
  */
 public final class Oversized {
 

@@ -5,8 +5,9 @@ import dev.holdfast.schemas.TopicCatalogue;
 import java.util.Map;
 
 /**
- * Refuses a record that is larger than its topic allows. Kafka measures a batch as it is compressed, and the journal and the dead
- * letters could not quote such a record. The journal keeps its beginning and the refusal, so that a replay reads the same.
+ * Refuses a record that is larger than its topic allows. Kafka measures a batch as it is compressed, and the journal
+ * and the dead letters could not quote such a record. The journal keeps its beginning and the refusal, so that a replay
+ * reads the same.
  */
 public final class SizeGate {
 

@@ -20,12 +20,13 @@ import org.apache.kafka.common.utils.ByteUtils;
 import org.apache.kafka.common.utils.Crc32C;
 
 /**
- * What a batch may hold when it is unpacked. Kafka measures it only as it is compressed, and each reader, its own log cleaner too,
- * unpacks a whole record into the heap. Here a record beyond the limits is skipped as a stream, and an {@link Oversized} note takes
- * its place and its offset.
+ * What a batch may hold when it is unpacked. Kafka measures it only as it is compressed, and each reader, its own log
+ * cleaner too, unpacks a whole record into the heap. Here a record beyond the limits is skipped as a stream, and an
+ * {@link Oversized} note takes its place and its offset.
  *
  * @param recordBytes of one record, with its key and headers
- * @param compacted whether the topic keeps the newest record of each key: then a note must not have the key of a real record
+ * @param compacted whether the topic keeps the newest record of each key: then a note must not have the key of a real
+ *     record
  */
 record BatchLimits(int recordBytes, boolean compacted) {
 

@@ -3,12 +3,15 @@ package dev.holdfast.node.broker;
 import java.time.Duration;
 
 /**
- * When the task is taken from a decision maker that commits nothing while the heartbeat log moves. Time in which the log stands still
- * does not count. Not for use by several threads.
+ * When the task is taken from a decision maker that commits nothing while the heartbeat log moves. Time in which the
+ * log stands still does not count. Not for use by several threads.
  */
 final class DecisionStall {
 
-    /** Twice the time between two commits of an idle cluster. It leaves a successor 2 s of the 5 s that a pause may last. */
+    /**
+     * Twice the time between two commits of an idle cluster. It leaves a successor 2 s of the 5 s that a pause may
+     * last.
+     */
     static final Duration LIMIT = Duration.ofSeconds(3);
     /** After the log stood still, a client may wait a request's timeout for the old leader. */
     static final Duration AFTER_STANDSTILL = Duration.ofSeconds(2);

@@ -27,8 +27,9 @@ import scala.Option;
 import scala.reflect.ClassTag;
 
 /**
- * Holds what is written to the decision maker's input topics to {@link BatchLimits}, before Kafka sees the request. So no reader of
- * any release has to unpack more. {@code compression.type=uncompressed} would not do: the broker would unpack it all into its heap.
+ * Holds what is written to the decision maker's input topics to {@link BatchLimits}, before Kafka sees the request. So
+ * no reader of any release has to unpack more. {@code compression.type=uncompressed} would not do: the broker would
+ * unpack it all into its heap.
  */
 final class InputFilter extends KafkaRequestHandlerPoolFactory {
 
@@ -102,7 +103,10 @@ final class InputFilter extends KafkaRequestHandlerPoolFactory {
         }
     }
 
-    /** Empty also where Kafka refuses it without unpacking: more than one batch, another format, too large, a wrong checksum. */
+    /**
+     * Empty also where Kafka refuses it without unpacking: more than one batch, another format, too large, a wrong
+     * checksum.
+     */
     private static Optional<DefaultRecordBatch> firstBatch(Topic topic, PartitionProduceData partition) {
         if (!(partition.records() instanceof MemoryRecords records)) {
             return Optional.empty();

@@ -15,8 +15,9 @@ import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Member;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Which open transactions have held up the readers of our topics for too long. Kafka ends one by the timeout that its client chose, up
- * to 15 minutes, and compares the wall clocks of two coordinators for that. Not for use by several threads.
+ * Which open transactions have held up the readers of our topics for too long. Kafka ends one by the timeout that its
+ * client chose, up to 15 minutes, and compares the wall clocks of two coordinators for that. Not for use by several
+ * threads.
  */
 final class OpenTransactions {
 
@@ -61,8 +62,9 @@ final class OpenTransactions {
     }
 
     /**
-     * Whether it is of a decision maker that has lost its task, and so can never be committed. Kafka Streams names a transaction after
-     * its process. One that is asked to give up its task still commits, and no other gets the task before that.
+     * Whether it is of a decision maker that has lost its task, and so can never be committed. Kafka Streams names a
+     * transaction after its process. One that is asked to give up its task still commits, and no other gets the task
+     * before that.
      */
     static boolean isAbandoned(Open open, DescribedGroup group) {
         Map<Boolean, List<Member>> members = group.members().stream()

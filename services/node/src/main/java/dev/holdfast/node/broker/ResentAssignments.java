@@ -19,11 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a member of the decision maker's group its tasks again when it has missed them. Kafka 4.3 names them only in the answer to the
- * heartbeat that changed them ({@code GroupMetadataManager.streamsGroupHeartbeat}). That answer is lost when the coordinator moves or
- * stalls at that moment. The group then waits for a member that knows of nothing.
+ * Tells a member of the decision maker's group its tasks again when it has missed them. Kafka 4.3 names them only in
+ * the answer to the heartbeat that changed them ({@code GroupMetadataManager.streamsGroupHeartbeat}). That answer is
+ * lost when the coordinator moves or stalls at that moment. The group then waits for a member that knows of nothing.
  *
- * <p>A member names the tasks that it has in its first heartbeat after any failure. Those are compared with what it should have.
+ * <p>A member names the tasks that it has in its first heartbeat after any failure. Those are compared with what it
+ * should have.
  */
 final class ResentAssignments {
 
@@ -43,7 +44,10 @@ final class ResentAssignments {
         return wrapped;
     }
 
-    /** When this coordinator last told a member to decide, or heard that one has taken that up, by {@link System#nanoTime}. */
+    /**
+     * When this coordinator last told a member to decide, or heard that one has taken that up, by {@link
+     * System#nanoTime}.
+     */
     long handedOutAt() {
         return handedOutAt;
     }

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.utils.ByteUtils;
 
-/** Snappy's reader takes as much memory as a block says it needs, before it looks at the block. The other codecs stream. */
+/**
+ * Snappy's reader takes as much memory as a block says it needs, before it looks at the block. The other codecs stream.
+ */
 final class SnappyBlocks {
 
     /** 0x82 and "SNAPPY": blocks follow, each after its length. Without it, all is one block. */

@@ -22,9 +22,9 @@ import scala.collection.immutable.Set$;
 import scala.runtime.BoxedUnit;
 
 /**
- * Ends what holds up decisions, on the broker that coordinates it: a transaction that stays open, and a member of the group that has
- * the task and commits nothing. Both are safe at any moment, because Kafka lets neither commit afterwards. It asks only this broker's
- * memory, and reads no wall clock.
+ * Ends what holds up decisions, on the broker that coordinates it: a transaction that stays open, and a member of the
+ * group that has the task and commits nothing. Both are safe at any moment, because Kafka lets neither commit
+ * afterwards. It asks only this broker's memory, and reads no wall clock.
  */
 final class StallWatch {
 
@@ -126,7 +126,10 @@ final class StallWatch {
                 .toList();
     }
 
-    /** As {@code Admin.fenceProducers} does it: a new producer of that id begins by aborting what the one before left open. */
+    /**
+     * As {@code Admin.fenceProducers} does it: a new producer of that id begins by aborting what the one before left
+     * open.
+     */
     private void abort(Open open, String why) {
         LOG.warn("the transaction of {} on {} is aborted: {}", open.id(), open.topics(), why);
         broker.transactionCoordinator()

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shortens records that a broker without {@link InputFilter} has stored, and that would end every node that reads them. Offsets and
- * epochs stay, and each broker comes to the same by itself. It runs before Kafka opens the logs.
+ * Shortens records that a broker without {@link InputFilter} has stored, and that would end every node that reads them.
+ * Offsets and epochs stay, and each broker comes to the same by itself. It runs before Kafka opens the logs.
  */
 final class StoredInputs {
 
@@ -113,7 +113,9 @@ final class StoredInputs {
         }
     }
 
-    /** Kafka deletes a file of that ending that was left behind, and builds missing indexes anew ({@code LogLoader}). */
+    /**
+     * Kafka deletes a file of that ending that was left behind, and builds missing indexes anew ({@code LogLoader}).
+     */
     private static void replace(Path segment, ByteBuffer stored, List<Change> changes) throws IOException {
         Path next = Path.of(segment + ".cleaned");
         Files.deleteIfExists(next);

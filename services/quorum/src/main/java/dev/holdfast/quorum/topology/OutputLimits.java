@@ -9,10 +9,16 @@ import dev.holdfast.encoding.journal.StateEntities;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.charset.StandardCharsets;
 
-/** Whether what a small input leads to fits into the topics and into one transaction. Kafka would refuse it at every attempt. */
+/**
+ * Whether what a small input leads to fits into the topics and into one transaction. Kafka would refuse it at every
+ * attempt.
+ */
 final class OutputLimits {
 
-    /** Half of what the topics take. The rest is for keys and headers, and for what heartbeats add: they are never refused. */
+    /**
+     * Half of what the topics take. The rest is for keys and headers, and for what heartbeats add: they are never
+     * refused.
+     */
     private static final int RECORD_BYTES = TopicCatalogue.AUDIT_JOURNAL.maxMessageBytes() / 2;
 
     private static final int STEP_BYTES = 32 * RECORD_BYTES;

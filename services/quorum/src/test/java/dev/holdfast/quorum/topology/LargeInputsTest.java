@@ -39,7 +39,9 @@ import org.apache.kafka.streams.test.TestRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** After each of these inputs the next command is answered, all that is written fits its topic, and the journal replays. */
+/**
+ * After each of these inputs the next command is answered, all that is written fits its topic, and the journal replays.
+ */
 class LargeInputsTest {
 
     private static final int MB = 1_000_000;
