@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -45,9 +44,10 @@ class HeldUpDecisionsIT {
                 .toAbsolutePath()
                 .resolve("data");
         LocalCluster.create(data, Blueprint.of(3, "default"));
-        List<String> options = new ArrayList<>(Distribution.NODE_OPTIONS);
-        options.add(DEBUGGER);
-        List.of("a", "b", "c").forEach(LocalCluster.open(data, options)::startNode);
+        // Without the archive of classes: Java writes none under a debugger.
+        LocalCluster.open(data, List.of(DEBUGGER)).start((_, failure) -> {
+            throw failure;
+        });
         cluster = TestCluster.onData(data, "none");
         cluster.keepFromOthers();
     }
