@@ -103,7 +103,7 @@ final class ResentAssignments {
                         || member.assignment().standbyTasks().isEmpty()
                                 != request.standbyTasks().isEmpty())
                 .forEach(member -> {
-                    LOG.info("{} has not taken up its tasks, and is told them again", member.clientId());
+                    LOG.debug("{} has not taken up its tasks, and is told them again", member.clientId());
                     answer.setActiveTasks(tasks(member.assignment().activeTasks()))
                             .setStandbyTasks(tasks(member.assignment().standbyTasks()))
                             .setWarmupTasks(tasks(member.assignment().warmupTasks()));

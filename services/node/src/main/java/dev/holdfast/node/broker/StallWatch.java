@@ -91,19 +91,25 @@ final class StallWatch {
         List<Open> open = leads(TRANSACTIONS) ? open() : List.of();
         List<Open> overdue = transactions.overdue(open, stall.movedFor());
         overdue.forEach(each -> abort(each, "it has been open for too long"));
-        if (!leads(GROUPS)) {
-            return;
+        if (leads(GROUPS)) {
+            judgeGroup(isStalled, open, overdue);
         }
+    }
+
+    /** A decision maker in the middle of a commit is judged by its transaction alone. */
+    private void judgeGroup(boolean isStalled, List<Open> open, List<Open> overdue)
+            throws ExecutionException, InterruptedException, TimeoutException {
         SilentMembers members = new SilentMembers(broker.groupCoordinator());
-        if (isStalled && members.removeStalled()) {
-            stall.removed();
-        }
-        for (Open each : open) {
-            if (each.isOfDecisionMaker()
-                    && !overdue.contains(each)
-                    && OpenTransactions.isAbandoned(each, members.describe(DESCRIBED_WITHIN.toNanos()))) {
+        boolean holdsUp = isStalled;
+        for (Open each : open.stream().filter(Open::isOfDecisionMaker).toList()) {
+            if (!OpenTransactions.isAbandoned(each, members.describe(DESCRIBED_WITHIN.toNanos()))) {
+                holdsUp = overdue.contains(each);
+            } else if (!overdue.contains(each)) {
                 abort(each, "its decision maker has lost the task");
             }
+        }
+        if (holdsUp && members.removeStalled()) {
+            stall.removed();
         }
     }
 
