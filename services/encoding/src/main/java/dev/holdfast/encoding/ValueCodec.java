@@ -51,6 +51,8 @@ public final class ValueCodec {
     private final int derivedId;
     /** By derived id, which never changes its meaning. */
     private final Map<Integer, GenericDatumReader<IndexedRecord>> readers = new ConcurrentHashMap<>();
+    /** The same for writing with an older schema. Making one takes far longer than reading a value with it. */
+    private final Map<Integer, GenericDatumReader<IndexedRecord>> downgrades = new ConcurrentHashMap<>();
 
     /**
      * @throws BindingException if a record the topic carries does not go with its schema
@@ -111,7 +113,7 @@ public final class ValueCodec {
     private IndexedRecord older(IndexedRecord value, PublishedSchema writing) {
         byte[] bytes = bytes(writing.id(), value);
         try {
-            return new GenericDatumReader<IndexedRecord>(schema, writing.schema())
+            return downgrades.computeIfAbsent(writing.id(), unused -> new GenericDatumReader<>(schema, writing.schema()))
                     .read(null, DecoderFactory.get().binaryDecoder(bytes, HEAD, bytes.length - HEAD, null));
         } catch (IOException | AvroRuntimeException e) {
             throw BindingException.notInForce(value.get(SUMMARY), writing.subject() + " version " + writing.version(), e);
