@@ -129,7 +129,8 @@ channels:
   guest.reports:
     address: guest.reports
     title: GuestReportsValue
-    summary: 'What became of guests: started, stopped, start or stop failed, and whether the service answers.'
+    summary: 'What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests
+      a node could start.'
     description: 'Written by: the recovery service of each node. Kept: 30 days.'
     messages:
       GuestStarted:
@@ -142,6 +143,10 @@ channels:
         $ref: '#/components/messages/guest.reports.StopFailed'
       GuestHealth:
         $ref: '#/components/messages/guest.reports.GuestHealth'
+      GuestAlive:
+        $ref: '#/components/messages/guest.reports.GuestAlive'
+      ReadinessReport:
+        $ref: '#/components/messages/guest.reports.ReadinessReport'
     bindings:
       kafka:
         topic: guest.reports
@@ -217,6 +222,8 @@ channels:
         $ref: '#/components/messages/replica.commands.HoldReplication'
       DropAside:
         $ref: '#/components/messages/replica.commands.DropAside'
+      DeleteVolume:
+        $ref: '#/components/messages/replica.commands.DeleteVolume'
     bindings:
       kafka:
         topic: replica.commands
@@ -266,6 +273,12 @@ channels:
         $ref: '#/components/messages/replica.reports.BackupProven'
       ProofFailed:
         $ref: '#/components/messages/replica.reports.ProofFailed'
+      BackupTimeReached:
+        $ref: '#/components/messages/replica.reports.BackupTimeReached'
+      DeletionReport:
+        $ref: '#/components/messages/replica.reports.DeletionReport'
+      DiskSizes:
+        $ref: '#/components/messages/replica.reports.DiskSizes'
     bindings:
       kafka:
         topic: replica.reports
@@ -426,13 +439,16 @@ operations:
     action: send
     channel:
       $ref: '#/channels/guest.reports'
-    summary: 'What became of guests: started, stopped, start or stop failed, and whether the service answers.'
+    summary: 'What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests
+      a node could start.'
     messages:
       - $ref: '#/channels/guest.reports/messages/GuestStarted'
       - $ref: '#/channels/guest.reports/messages/GuestStopped'
       - $ref: '#/channels/guest.reports/messages/StartFailed'
       - $ref: '#/channels/guest.reports/messages/StopFailed'
       - $ref: '#/channels/guest.reports/messages/GuestHealth'
+      - $ref: '#/channels/guest.reports/messages/GuestAlive'
+      - $ref: '#/channels/guest.reports/messages/ReadinessReport'
   sendFenceCommands:
     action: send
     channel:
@@ -463,6 +479,7 @@ operations:
       - $ref: '#/channels/replica.commands/messages/ReplicateNow'
       - $ref: '#/channels/replica.commands/messages/HoldReplication'
       - $ref: '#/channels/replica.commands/messages/DropAside'
+      - $ref: '#/channels/replica.commands/messages/DeleteVolume'
   sendReplicaReports:
     action: send
     channel:
@@ -485,6 +502,9 @@ operations:
       - $ref: '#/channels/replica.reports/messages/BackupFailed'
       - $ref: '#/channels/replica.reports/messages/BackupProven'
       - $ref: '#/channels/replica.reports/messages/ProofFailed'
+      - $ref: '#/channels/replica.reports/messages/BackupTimeReached'
+      - $ref: '#/channels/replica.reports/messages/DeletionReport'
+      - $ref: '#/channels/replica.reports/messages/DiskSizes'
   sendClusterEvents:
     action: send
     channel:
@@ -739,7 +759,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -761,7 +781,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -783,7 +803,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -805,7 +825,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -827,7 +847,52 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    guest.reports.GuestAlive:
+      name: GuestAlive
+      title: GuestAlive
+      summary: The guest does not answer its probe, but lives. It is not restarted. The next GuestHealth ends this.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.GuestAlive
+      payload:
+        $ref: '#/components/schemas/guest.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    guest.reports.ReadinessReport:
+      name: ReadinessReport
+      title: ReadinessReport
+      summary: Which guests a node could not start now. The record's key is the node. Reported when it changes, and every
+        10 minutes.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.ReadinessReport
+      payload:
+        $ref: '#/components/schemas/guest.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -1087,6 +1152,28 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.DropAside
+      payload:
+        $ref: '#/components/schemas/replica.commands-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.commands.DeleteVolume:
+      name: DeleteVolume
+      title: DeleteVolume
+      summary: Replication on that node is to delete all that it keeps of a removed guest. It tries until that is done.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.DeleteVolume
       payload:
         $ref: '#/components/schemas/replica.commands-value'
       bindings:
@@ -1440,6 +1527,72 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.ProofFailed
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.BackupTimeReached:
+      name: BackupTimeReached
+      title: BackupTimeReached
+      summary: By a node's calendar, the time of day of a guest's backup has come.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.BackupTimeReached
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.DeletionReport:
+      name: DeletionReport
+      title: DeletionReport
+      summary: What became of a DeleteVolume.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.DeletionReport
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.DiskSizes:
+      name: DiskSizes
+      title: DiskSizes
+      summary: How large the disks of a running virtual machine are. Filed when the log says otherwise.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.DiskSizes
       payload:
         $ref: '#/components/schemas/replica.reports-value'
       bindings:
@@ -2218,8 +2371,8 @@ components:
     guest.specs-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
-      x-version: 4
-      x-derived-id: 2030840679
+      x-version: 5
+      x-derived-id: 1412901199
       schema:
         type: record
         name: GuestSpecsValue
@@ -2414,6 +2567,22 @@ components:
                               - name: relocationWindowMs
                                 type: long
                                 doc: Relocations longer ago are forgotten, in milliseconds, windowMs to 2592000000.
+                              - name: onShutdown
+                                type:
+                                  type: enum
+                                  name: RestartPolicyOnShutdown
+                                  doc: 'What follows an orderly shutdown from inside. START: the guest starts again. STAY:
+                                    it counts as stopped.'
+                                  symbols:
+                                    - START
+                                    - STAY
+                                doc: What follows an orderly shutdown from inside.
+                                default: START
+                              - name: retryErrorMs
+                                type: long
+                                doc: 'Wait before an error that came from crashes is tried again, in milliseconds, at most
+                                  900000; doubled for each retry that follows. 0: never.'
+                                default: 60000
                           doc: What follows a crash.
                         - name: replication
                           type:
@@ -2484,6 +2653,13 @@ components:
                                 doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one of them
                                   and the others get replicas. Default: empty, which means all nodes.'
                                 default: []
+                              - name: hookTimeoutMs
+                                type:
+                                  - 'null'
+                                  - long
+                                doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
+                                  100 to 60000. Null: 10000.'
+                                default: null
                           doc: How often its volume is copied to the other nodes.
                         - name: maxDataLossMs
                           type:
@@ -2740,6 +2916,10 @@ components:
                                       - KVM
                                       - EMULATED
                                   doc: Who executes its instructions.
+                                - name: freeze
+                                  type: boolean
+                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                  default: true
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -2777,7 +2957,27 @@ components:
                                     - long
                                   doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
                                   default: null
+                                - name: at
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Time of day of a backup, as 02:30. The interval must then be whole days, or whole
+                                    minutes that divide a day. Null: any time.'
+                                  default: null
+                                - name: zone
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                  default: null
                           doc: 'Where and how often it is backed up. Null: never.'
+                          default: null
+                        - name: storedAs
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses follow;
+                            the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
                     doc: The whole specification; it replaces the one before.
                   - name: earlier
@@ -2861,8 +3061,8 @@ components:
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
-      x-version: 4
-      x-derived-id: 1824470352
+      x-version: 5
+      x-derived-id: 1450271583
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3239,6 +3439,44 @@ components:
                           - name: node
                             type: string
                             doc: Name of the node.
+                      - type: record
+                        name: BeginGuestMaintenance
+                        doc: 'A person works on the guest: its probe only reports. The loss of its node is still failed over.'
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: durationMs
+                            type: long
+                            doc: Log time after which it ends by itself, in milliseconds, 1000 to 604800000.
+                      - type: record
+                        name: EndGuestMaintenance
+                        doc: The guest's probe counts again.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                      - type: record
+                        name: RenameGuest
+                        doc: Gives a guest another name. Its data, MAC addresses, history and backups stay its own.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest; equal to the record's key.
+                          - name: to
+                            type: string
+                            doc: The new name.
+                          - name: restart
+                            type: boolean
+                            doc: 'True to stop it for that, and start it again. False: refused if it may run.'
+                      - type: record
+                        name: DeleteGuestData
+                        doc: Removes a guest, if it is there, and has every node delete its volumes, replicas and branches.
+                          Backups stay.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest; equal to the record's key.
                     doc: What is asked.
                   - name: seen
                     type:
@@ -3316,8 +3554,8 @@ components:
     guest.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
-      x-version: 4
-      x-derived-id: 1496156024
+      x-version: 5
+      x-derived-id: 1586134342
       schema:
         type: record
         name: GuestCommandsValue
@@ -3525,6 +3763,22 @@ components:
                               - name: relocationWindowMs
                                 type: long
                                 doc: Relocations longer ago are forgotten, in milliseconds, windowMs to 2592000000.
+                              - name: onShutdown
+                                type:
+                                  type: enum
+                                  name: RestartPolicyOnShutdown
+                                  doc: 'What follows an orderly shutdown from inside. START: the guest starts again. STAY:
+                                    it counts as stopped.'
+                                  symbols:
+                                    - START
+                                    - STAY
+                                doc: What follows an orderly shutdown from inside.
+                                default: START
+                              - name: retryErrorMs
+                                type: long
+                                doc: 'Wait before an error that came from crashes is tried again, in milliseconds, at most
+                                  900000; doubled for each retry that follows. 0: never.'
+                                default: 60000
                           doc: What follows a crash.
                         - name: replication
                           type:
@@ -3595,6 +3849,13 @@ components:
                                 doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one of them
                                   and the others get replicas. Default: empty, which means all nodes.'
                                 default: []
+                              - name: hookTimeoutMs
+                                type:
+                                  - 'null'
+                                  - long
+                                doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
+                                  100 to 60000. Null: 10000.'
+                                default: null
                           doc: How often its volume is copied to the other nodes.
                         - name: maxDataLossMs
                           type:
@@ -3851,6 +4112,10 @@ components:
                                       - KVM
                                       - EMULATED
                                   doc: Who executes its instructions.
+                                - name: freeze
+                                  type: boolean
+                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                  default: true
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -3888,7 +4153,27 @@ components:
                                     - long
                                   doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
                                   default: null
+                                - name: at
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Time of day of a backup, as 02:30. The interval must then be whole days, or whole
+                                    minutes that divide a day. Null: any time.'
+                                  default: null
+                                - name: zone
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                  default: null
                           doc: 'Where and how often it is backed up. Null: never.'
+                          default: null
+                        - name: storedAs
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses follow;
+                            the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
                     doc: The guest's specification, as it was when this was decided.
               - type: record
@@ -3918,14 +4203,14 @@ components:
     guest.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
-      x-version: 2
-      x-derived-id: 1809552463
+      x-version: 3
+      x-derived-id: 1706758898
       schema:
         type: record
         name: GuestReportsValue
         namespace: dev.holdfast
-        doc: 'What became of guests: started, stopped, start or stop failed, and whether the service answers. Written by:
-          the recovery service of each node. Key: the guest.'
+        doc: 'What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests
+          a node could start. Written by: the recovery service of each node. Key: the guest; the node for a ReadinessReport.'
         fields:
           - name: summary
             type: string
@@ -3997,6 +4282,10 @@ components:
                     doc: 'How long before that the guest had answered last, in nanoseconds. Null: it never did in this run,
                       or its node did not say.'
                     default: null
+                  - name: shutDown
+                    type: boolean
+                    doc: True if it was shut down from inside, in an orderly way.
+                    default: false
               - type: record
                 name: StartFailed
                 doc: A start was refused or failed. Nothing of it runs, and the epoch can never start it.
@@ -4028,6 +4317,10 @@ components:
                   - name: reason
                     type: string
                     doc: Why, in words, for people.
+                  - name: unready
+                    type: boolean
+                    doc: 'True if the node lacks something that the guest needs: another node may start it.'
+                    default: false
               - type: record
                 name: StopFailed
                 doc: 'A guest was told to stop, and killed, and is not known to be dead: it counts as running.'
@@ -4082,6 +4375,63 @@ components:
                     doc: 'How long before that the guest had answered last, in nanoseconds. Null: it answers, or it never
                       did in this run, or its node did not say.'
                     default: null
+              - type: record
+                name: GuestAlive
+                doc: The guest does not answer its probe, but lives. It is not restarted. The next GuestHealth ends this.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: epoch
+                    type: long
+                    doc: The epoch under which it runs.
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: atNs
+                    type: long
+                    doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                  - name: sign
+                    type:
+                      type: enum
+                      name: LifeSign
+                      doc: 'How a guest shows that it lives without answering its probe. REFUSES: it refuses the probe. WORKS:
+                        the machine is given time, for as long as it works its disks. REBOOTS: the machine was reset from
+                        inside.'
+                      symbols:
+                        - REFUSES
+                        - WORKS
+                        - REBOOTS
+                    doc: How it shows that it lives.
+                  - name: detail
+                    type: string
+                    doc: What the node saw, in words, for people.
+              - type: record
+                name: ReadinessReport
+                doc: Which guests a node could not start now. The record's key is the node. Reported when it changes, and
+                  every 10 minutes.
+                fields:
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: atNs
+                    type: long
+                    doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                  - name: memoryBytes
+                    type: long
+                    doc: Memory that machines can have on the node in all, those that run there included, in bytes.
+                  - name: lacks
+                    type:
+                      type: map
+                      values: string
+                    doc: For each guest that cannot start there, what the node lacks apart from memory, as the end of a sentence
+                      that begins with the node.
             doc: 'What is said: one of the records this topic carries.'
     fence.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -4346,8 +4696,8 @@ components:
     replica.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.commands-value
-      x-version: 1
-      x-derived-id: 1609773584
+      x-version: 2
+      x-derived-id: 1297129458
       schema:
         type: record
         name: ReplicaCommandsValue
@@ -4420,6 +4770,12 @@ components:
                     doc: 'What is lost by it, in nanoseconds: the owner''s last beat minus the snapshot, on the owner''s clock.
                       0 for nothing. Null: unknown.'
                     default: null
+                  - name: storedAs
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                    default: null
               - type: record
                 name: ReplicateFinal
                 doc: Replication on that node is to snapshot the stopped volume and send it to the target, so that a move
@@ -4443,6 +4799,12 @@ components:
                   - name: targetIncarnation
                     type: Incarnation
                     doc: The life of the target for which the order holds.
+                  - name: storedAs
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                    default: null
               - type: record
                 name: SetAside
                 doc: Replication on that node is to move its superseded live volume out of the way, keeping what diverged.
@@ -4465,6 +4827,12 @@ components:
                       - string
                     doc: 'Id of the snapshot that was promoted elsewhere last: what the volume holds beyond it has diverged.
                       Null: none ever was.'
+                    default: null
+                  - name: storedAs
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                     default: null
               - type: record
                 name: ReplicateNow
@@ -4527,12 +4895,38 @@ components:
                   - name: why
                     type: string
                     doc: Who wants it gone, in words, for people.
+                  - name: storedAs
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                    default: null
+              - type: record
+                name: DeleteVolume
+                doc: Replication on that node is to delete all that it keeps of a removed guest. It tries until that is done.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest; equal to the record's key.
+                  - name: epoch
+                    type: long
+                    doc: Number of this order, greater than any before in the cluster. The node files it and accepts nothing
+                      for this volume that is lower.
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The life of that node for which the order holds.
+                  - name: storedAs
+                    type: string
+                    doc: Name under which the nodes keep its data.
             doc: 'What is said: one of the records this topic carries.'
     replica.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.reports-value
-      x-version: 2
-      x-derived-id: 2146853911
+      x-version: 3
+      x-derived-id: 1863465023
       schema:
         type: record
         name: ReplicaReportsValue
@@ -5147,12 +5541,76 @@ components:
                   - name: proof
                     type: Proof
                     doc: The receipt.
+              - type: record
+                name: BackupTimeReached
+                doc: By a node's calendar, the time of day of a guest's backup has come.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: time
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: That moment.
+              - type: record
+                name: DeletionReport
+                doc: What became of a DeleteVolume.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: Name of the node that reports.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The life of that node.
+                  - name: epoch
+                    type: long
+                    doc: That of the order.
+                  - name: found
+                    type: boolean
+                    doc: True if the node had anything of it.
+                  - name: failure
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Why it is not deleted yet, for people. Null: it is deleted.'
+                    default: null
+              - type: record
+                name: DiskSizes
+                doc: How large the disks of a running virtual machine are. Filed when the log says otherwise.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest; equal to the record's key.
+                  - name: node
+                    type: string
+                    doc: Name of the node that runs it.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The life of that node.
+                  - name: epoch
+                    type: long
+                    doc: That of the run.
+                  - name: sizes
+                    type:
+                      type: map
+                      values: long
+                    doc: Per file of a disk its size in bytes.
             doc: 'What is said: one of the records this topic carries.'
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 7
-      x-derived-id: 2132457815
+      x-version: 8
+      x-derived-id: 1641701165
       schema:
         type: record
         name: ClusterEventsValue
@@ -6181,6 +6639,22 @@ components:
                                       - name: relocationWindowMs
                                         type: long
                                         doc: Relocations longer ago are forgotten, in milliseconds, windowMs to 2592000000.
+                                      - name: onShutdown
+                                        type:
+                                          type: enum
+                                          name: RestartPolicyOnShutdown
+                                          doc: 'What follows an orderly shutdown from inside. START: the guest starts again.
+                                            STAY: it counts as stopped.'
+                                          symbols:
+                                            - START
+                                            - STAY
+                                        doc: What follows an orderly shutdown from inside.
+                                        default: START
+                                      - name: retryErrorMs
+                                        type: long
+                                        doc: 'Wait before an error that came from crashes is tried again, in milliseconds,
+                                          at most 900000; doubled for each retry that follows. 0: never.'
+                                        default: 60000
                                   doc: What follows a crash.
                                 - name: replication
                                   type:
@@ -6253,6 +6727,13 @@ components:
                                         doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one
                                           of them and the others get replicas. Default: empty, which means all nodes.'
                                         default: []
+                                      - name: hookTimeoutMs
+                                        type:
+                                          - 'null'
+                                          - long
+                                        doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
+                                          100 to 60000. Null: 10000.'
+                                        default: null
                                   doc: How often its volume is copied to the other nodes.
                                 - name: maxDataLossMs
                                   type:
@@ -6515,6 +6996,10 @@ components:
                                               - KVM
                                               - EMULATED
                                           doc: Who executes its instructions.
+                                        - name: freeze
+                                          type: boolean
+                                          doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                          default: true
                                   doc: 'The virtual machine that it is. Null: it is a command.'
                                   default: null
                                 - name: backup
@@ -6553,7 +7038,27 @@ components:
                                             - long
                                           doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
                                           default: null
+                                        - name: at
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Time of day of a backup, as 02:30. The interval must then be whole days, or
+                                            whole minutes that divide a day. Null: any time.'
+                                          default: null
+                                        - name: zone
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                          default: null
                                   doc: 'Where and how often it is backed up. Null: never.'
+                                  default: null
+                                - name: storedAs
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses
+                                    follow; the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                                   default: null
                             doc: The guest's specification, as it was when this was decided.
                       - type: record
@@ -6630,6 +7135,12 @@ components:
                             doc: 'What is lost by it, in nanoseconds: the owner''s last beat minus the snapshot, on the owner''s
                               clock. 0 for nothing. Null: unknown.'
                             default: null
+                          - name: storedAs
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                            default: null
                       - type: record
                         name: ReplicateFinal
                         doc: Replication on that node is to snapshot the stopped volume and send it to the target, so that
@@ -6653,6 +7164,12 @@ components:
                           - name: targetIncarnation
                             type: Incarnation
                             doc: The life of the target for which the order holds.
+                          - name: storedAs
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                            default: null
                       - type: record
                         name: SetAside
                         doc: Replication on that node is to move its superseded live volume out of the way, keeping what diverged.
@@ -6675,6 +7192,12 @@ components:
                               - string
                             doc: 'Id of the snapshot that was promoted elsewhere last: what the volume holds beyond it has
                               diverged. Null: none ever was.'
+                            default: null
+                          - name: storedAs
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                             default: null
                       - type: record
                         name: ReplicateNow
@@ -6738,6 +7261,12 @@ components:
                           - name: why
                             type: string
                             doc: Who wants it gone, in words, for people.
+                          - name: storedAs
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                            default: null
                       - type: record
                         name: GuestDeclared
                         doc: A guest was declared, or its specification changed.
@@ -6797,7 +7326,8 @@ components:
                                     doc: 'Why a guest is moved. SWITCHOVER: a person asked for it. RELOCATION: it could not
                                       be kept running where it was. DRAIN: its node is to give its guests away. FAILBACK:
                                       a node that its owner prefers has come back. EVACUATION: the pool of the node it is
-                                      on is full or faulted, or its interface there has no carrier.'
+                                      on is full or faulted, its interface there has no carrier, or that node cannot start
+                                      it.'
                                     symbols:
                                       - SWITCHOVER
                                       - RELOCATION
@@ -7363,7 +7893,7 @@ components:
                                       GUEST: a guest waits, is in error or does not answer. REPLICATION: a guest''s replication
                                       is paused or makes no snapshots. BACKUP: a guest''s backups are late, fail, are not
                                       proven or can be deleted. FENCING: a node has no usable fence level, or is not switched
-                                      on again.'
+                                      on again. READINESS: no other node could start a guest.'
                                     symbols:
                                       - CLUSTER
                                       - NODE
@@ -7374,6 +7904,7 @@ components:
                                       - REPLICATION
                                       - BACKUP
                                       - FENCING
+                                      - READINESS
                                   doc: What is wrong.
                                 - name: name
                                   type: string
@@ -8273,13 +8804,249 @@ components:
                               - string
                             doc: 'Why it showed nothing. Null: there is a verdict.'
                             default: null
+                      - type: record
+                        name: GuestMaintenanceBegun
+                        doc: The guest's probe only reports from now on.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: who
+                            type: string
+                            doc: Who works on it.
+                          - name: why
+                            type: string
+                            doc: Why; may be empty.
+                          - name: durationMs
+                            type: long
+                            doc: For how much log time, in milliseconds.
+                      - type: record
+                        name: GuestMaintenanceEnded
+                        doc: The guest's probe counts again.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: reason
+                            type: string
+                            doc: Why it ended.
+                      - type: record
+                        name: ProbeExcused
+                        doc: The guest does not answer its probe, but lives, and is left alone.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: epoch
+                            type: long
+                            doc: The epoch under which it runs.
+                          - name: sign
+                            type:
+                              type: enum
+                              name: LifeSign
+                              doc: 'How a guest shows that it lives without answering its probe. REFUSES: it refuses the probe.
+                                WORKS: the machine is given time, for as long as it works its disks. REBOOTS: the machine
+                                was reset from inside.'
+                              symbols:
+                                - REFUSES
+                                - WORKS
+                                - REBOOTS
+                            doc: How it shows that it lives.
+                          - name: detail
+                            type: string
+                            doc: What the node saw, in words, for people.
+                      - type: record
+                        name: GuestShutDown
+                        doc: The guest was shut down from inside. That is no failure.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: stays
+                            type: boolean
+                            doc: True if it counts as stopped from now on, false if it is started again.
+                      - type: record
+                        name: RetryScheduled
+                        doc: A guest in error will be tried again.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: afterMs
+                            type: long
+                            doc: After how much log time, in milliseconds.
+                      - type: record
+                        name: ErrorRetried
+                        doc: A guest in error is tried again, with all its restarts and relocations.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                      - type: record
+                        name: RestartsForgotten
+                        doc: A person has seen to the guest's restarts.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                      - type: record
+                        name: ReadinessChanged
+                        doc: What a node lacks to start a guest has changed.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: lacks
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The end of a sentence that begins with the node. Null: nothing.'
+                            default: null
+                      - type: record
+                        name: NodePassedOver
+                        doc: A node could not start the guest. Other nodes are tried before it.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                      - type: record
+                        name: NodeChecked
+                        doc: A node has checked for the first time in this incarnation which guests it can start, or has other
+                          memory for machines.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: readiness
+                            type:
+                              type: record
+                              name: NodeReadiness
+                              doc: A node's last check of which guests it can start.
+                              fields:
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The incarnation of that node.
+                                - name: atNs
+                                  type: long
+                                  doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                                - name: memoryBytes
+                                  type: long
+                                  doc: Memory that machines can have on the node in all, those that run there included, in
+                                    bytes.
+                            doc: What it found.
+                      - type: record
+                        name: BackupTimeNoted
+                        doc: The last time for a guest's backup that has come. A backup is due if it is later than the one
+                          noted before.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: time
+                            type:
+                              type: long
+                              logicalType: timestamp-millis
+                            doc: That moment.
+                      - type: record
+                        name: GuestRenaming
+                        doc: A guest gets another name as soon as nothing can be running it.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: to
+                            type: string
+                            doc: The new name.
+                      - type: record
+                        name: GuestRenamed
+                        doc: A guest has another name from now on.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: The new name.
+                          - name: from
+                            type: string
+                            doc: The name until now.
+                          - name: storedAs
+                            type: string
+                            doc: Name under which the nodes keep its data.
+                      - type: record
+                        name: DeletionBegun
+                        doc: A guest's data is to be deleted on these nodes, once the guest is forgotten.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: storedAs
+                            type: string
+                            doc: Name under which the nodes keep its data.
+                          - name: nodes
+                            type:
+                              type: array
+                              items: string
+                            doc: Names of the nodes.
+                      - type: record
+                        name: DeleteVolume
+                        doc: Replication on that node is to delete all that it keeps of a removed guest. It tries until that
+                          is done.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest; equal to the record's key.
+                          - name: epoch
+                            type: long
+                            doc: Number of this order, greater than any before in the cluster. The node files it and accepts
+                              nothing for this volume that is lower.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The life of that node for which the order holds.
+                          - name: storedAs
+                            type: string
+                            doc: Name under which the nodes keep its data.
+                      - type: record
+                        name: DeletionAnswered
+                        doc: A node has deleted a removed guest's data, or could not.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: storedAs
+                            type: string
+                            doc: Name under which the nodes keep its data.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: found
+                            type: boolean
+                            doc: True if the node had anything of it.
+                          - name: failure
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why it is not deleted yet, for people. Null: it is deleted.'
+                            default: null
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 7
-      x-derived-id: 1920951192
+      x-version: 8
+      x-derived-id: 1745654975
       schema:
         type: record
         name: ClusterStateValue
@@ -8688,7 +9455,8 @@ components:
                                               copies on a live node are late. GUEST: a guest waits, is in error or does not
                                               answer. REPLICATION: a guest''s replication is paused or makes no snapshots.
                                               BACKUP: a guest''s backups are late, fail, are not proven or can be deleted.
-                                              FENCING: a node has no usable fence level, or is not switched on again.'
+                                              FENCING: a node has no usable fence level, or is not switched on again. READINESS:
+                                              no other node could start a guest.'
                                             symbols:
                                               - CLUSTER
                                               - NODE
@@ -8699,6 +9467,7 @@ components:
                                               - REPLICATION
                                               - BACKUP
                                               - FENCING
+                                              - READINESS
                                           doc: What is wrong.
                                         - name: name
                                           type: string
@@ -8861,6 +9630,71 @@ components:
                             doc: 'What became of the last attempt to send. Null: there was none.'
                             default: null
                     doc: 'Alerts and claims. Null: alerts are off and nothing is claimed.'
+                    default: null
+                  - name: storage
+                    type:
+                      - 'null'
+                      - type: record
+                        name: StorageState
+                        doc: Which data belongs to which name, and what is being renamed or deleted.
+                        fields:
+                          - name: aliases
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: Alias
+                                doc: For some time a name meant the guest whose data is kept under another name.
+                                fields:
+                                  - name: guest
+                                    type: string
+                                    doc: The name.
+                                  - name: storedAs
+                                    type: string
+                                    doc: Name under which the nodes keep its data.
+                                  - name: since
+                                    type: long
+                                    doc: Number of the first decision for which it holds.
+                                  - name: until
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Number of the last decision for which it holds. Null: it still does.'
+                                    default: null
+                            doc: Oldest first. At most 256 of those that have ended are kept.
+                          - name: renames
+                            type:
+                              type: map
+                              values: string
+                            doc: Per guest that is being renamed its new name.
+                          - name: deletions
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: Deletion
+                                doc: One node has yet to delete a removed guest's data.
+                                fields:
+                                  - name: guest
+                                    type: string
+                                    doc: Name of the guest.
+                                  - name: storedAs
+                                    type: string
+                                    doc: Name under which the nodes keep its data.
+                                  - name: node
+                                    type: string
+                                    doc: Name of the node.
+                                  - name: incarnation
+                                    type:
+                                      - 'null'
+                                      - Incarnation
+                                    doc: 'The life of that node that was told to. Null: none yet.'
+                                    default: null
+                                  - name: epoch
+                                    type: long
+                                    doc: That of the order; 0 for none yet.
+                            doc: What nodes have yet to delete, at most 1024.
+                    doc: 'Renamed guests and data to delete. Null: none.'
                     default: null
               - type: record
                 name: Progress
@@ -9694,6 +10528,24 @@ components:
                             default: null
                     doc: 'Tests of its watchdog device. Null: there was none.'
                     default: null
+                  - name: readiness
+                    type:
+                      - 'null'
+                      - type: record
+                        name: NodeReadiness
+                        doc: A node's last check of which guests it can start.
+                        fields:
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The incarnation of that node.
+                          - name: atNs
+                            type: long
+                            doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                          - name: memoryBytes
+                            type: long
+                            doc: Memory that machines can have on the node in all, those that run there included, in bytes.
+                    doc: 'Its last check of which guests it can start. Null: it never reported one.'
+                    default: null
               - type: record
                 name: GuestState
                 doc: A guest as the log shows it.
@@ -9864,6 +10716,22 @@ components:
                               - name: relocationWindowMs
                                 type: long
                                 doc: Relocations longer ago are forgotten, in milliseconds, windowMs to 2592000000.
+                              - name: onShutdown
+                                type:
+                                  type: enum
+                                  name: RestartPolicyOnShutdown
+                                  doc: 'What follows an orderly shutdown from inside. START: the guest starts again. STAY:
+                                    it counts as stopped.'
+                                  symbols:
+                                    - START
+                                    - STAY
+                                doc: What follows an orderly shutdown from inside.
+                                default: START
+                              - name: retryErrorMs
+                                type: long
+                                doc: 'Wait before an error that came from crashes is tried again, in milliseconds, at most
+                                  900000; doubled for each retry that follows. 0: never.'
+                                default: 60000
                           doc: What follows a crash.
                         - name: replication
                           type:
@@ -9934,6 +10802,13 @@ components:
                                 doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one of them
                                   and the others get replicas. Default: empty, which means all nodes.'
                                 default: []
+                              - name: hookTimeoutMs
+                                type:
+                                  - 'null'
+                                  - long
+                                doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
+                                  100 to 60000. Null: 10000.'
+                                default: null
                           doc: How often its volume is copied to the other nodes.
                         - name: maxDataLossMs
                           type:
@@ -10190,6 +11065,10 @@ components:
                                       - KVM
                                       - EMULATED
                                   doc: Who executes its instructions.
+                                - name: freeze
+                                  type: boolean
+                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                  default: true
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -10227,7 +11106,27 @@ components:
                                     - long
                                   doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
                                   default: null
+                                - name: at
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Time of day of a backup, as 02:30. The interval must then be whole days, or whole
+                                    minutes that divide a day. Null: any time.'
+                                  default: null
+                                - name: zone
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                  default: null
                           doc: 'Where and how often it is backed up. Null: never.'
+                          default: null
+                        - name: storedAs
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses follow;
+                            the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
                     doc: Its specification in force.
                   - name: requested
@@ -10458,7 +11357,7 @@ components:
                               doc: 'Why a guest is moved. SWITCHOVER: a person asked for it. RELOCATION: it could not be kept
                                 running where it was. DRAIN: its node is to give its guests away. FAILBACK: a node that its
                                 owner prefers has come back. EVACUATION: the pool of the node it is on is full or faulted,
-                                or its interface there has no carrier.'
+                                its interface there has no carrier, or that node cannot start it.'
                               symbols:
                                 - SWITCHOVER
                                 - RELOCATION
@@ -11142,16 +12041,124 @@ components:
                                     doc: 'Until when nothing is ordered after an internal error, in nanoseconds of the AlertClock.
                                       Null: there was none.'
                                     default: null
+                                  - name: regularNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When the newest backup that was due was ordered, in nanoseconds of the AlertClock,
+                                      if a person has asked for one since. Null: madeNs says it.'
+                                    default: null
+                                  - name: told
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'The last time for a backup that has come, by a node''s calendar. Null: no node has
+                                      told one since the times were set.'
+                                    default: null
+                                  - name: dueSinceNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'When that was told, in nanoseconds of the AlertClock, while no backup was made for
+                                      it. Null: none is due by the time of day.'
+                                    default: null
                             doc: 'What the next order is decided by. Null: the guest is not backed up.'
                             default: null
                     doc: 'Its backups. Null: it has none.'
                     default: null
+                  - name: supervision
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Supervision
+                        doc: What decides whether and where a guest is restarted, beside its attempts.
+                        fields:
+                          - name: alive
+                            type:
+                              - 'null'
+                              - type: record
+                                name: SupervisionAlive
+                                doc: How a guest that does not answer its probe shows that it lives.
+                                fields:
+                                  - name: sign
+                                    type:
+                                      type: enum
+                                      name: LifeSign
+                                      doc: 'How a guest shows that it lives without answering its probe. REFUSES: it refuses
+                                        the probe. WORKS: the machine is given time, for as long as it works its disks. REBOOTS:
+                                        the machine was reset from inside.'
+                                      symbols:
+                                        - REFUSES
+                                        - WORKS
+                                        - REBOOTS
+                                    doc: How it shows that it lives.
+                                  - name: detail
+                                    type: string
+                                    doc: What the node saw, in words, for people.
+                            doc: 'How it shows that it lives. Null: its probe says it all.'
+                            default: null
+                          - name: maintenance
+                            type:
+                              - 'null'
+                              - type: record
+                                name: SupervisionMaintenance
+                                doc: A person works on a guest.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who works on it.
+                                  - name: why
+                                    type: string
+                                    doc: Why; may be empty.
+                                  - name: untilNs
+                                    type: long
+                                    doc: When it ends, by the cluster's clock of log time, in nanoseconds.
+                                  - name: silent
+                                    type: boolean
+                                    doc: True while its probe would have had it restarted.
+                            doc: 'Null: nobody works on it.'
+                            default: null
+                          - name: lacks
+                            type:
+                              type: map
+                              values: string
+                            doc: For each node that cannot start it, what that node lacks.
+                          - name: passedOver
+                            type:
+                              type: array
+                              items: string
+                            doc: Nodes that could not start it since it last ran, the newest last.
+                          - name: endsNs
+                            type:
+                              type: array
+                              items: long
+                            doc: 'When an outage began because it failed, by the cluster''s clock of log time, in nanoseconds:
+                              the newest three, the newest last.'
+                          - name: retries
+                            type: int
+                            doc: How often its error was tried again since it last ran well.
+                          - name: retryAtNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'When its error is tried again, by the cluster''s clock of log time, in nanoseconds. Null:
+                              no retry is scheduled.'
+                            default: null
+                    doc: 'Signs of life, maintenance, readiness of nodes, restarts and retries. Null: there is none of these.'
+                    default: null
+                  - name: disks
+                    type:
+                      type: map
+                      values: long
+                    doc: 'Per file of a disk its size in bytes, as the node that ran the machine said last. Default: not known.'
+                    default: {}
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 7
-      x-derived-id: 1650015550
+      x-version: 8
+      x-derived-id: 1922421426
       schema:
         type: record
         name: AuditJournalValue
@@ -12252,6 +13259,22 @@ components:
                                             - name: relocationWindowMs
                                               type: long
                                               doc: Relocations longer ago are forgotten, in milliseconds, windowMs to 2592000000.
+                                            - name: onShutdown
+                                              type:
+                                                type: enum
+                                                name: RestartPolicyOnShutdown
+                                                doc: 'What follows an orderly shutdown from inside. START: the guest starts
+                                                  again. STAY: it counts as stopped.'
+                                                symbols:
+                                                  - START
+                                                  - STAY
+                                              doc: What follows an orderly shutdown from inside.
+                                              default: START
+                                            - name: retryErrorMs
+                                              type: long
+                                              doc: 'Wait before an error that came from crashes is tried again, in milliseconds,
+                                                at most 900000; doubled for each retry that follows. 0: never.'
+                                              default: 60000
                                         doc: What follows a crash.
                                       - name: replication
                                         type:
@@ -12325,6 +13348,13 @@ components:
                                                 on one of them and the others get replicas. Default: empty, which means all
                                                 nodes.'
                                               default: []
+                                            - name: hookTimeoutMs
+                                              type:
+                                                - 'null'
+                                                - long
+                                              doc: 'Without a hook: how long a machine''s agent may take to freeze it, in
+                                                milliseconds, 100 to 60000. Null: 10000.'
+                                              default: null
                                         doc: How often its volume is copied to the other nodes.
                                       - name: maxDataLossMs
                                         type:
@@ -12593,6 +13623,10 @@ components:
                                                     - KVM
                                                     - EMULATED
                                                 doc: Who executes its instructions.
+                                              - name: freeze
+                                                type: boolean
+                                                doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                                default: true
                                         doc: 'The virtual machine that it is. Null: it is a command.'
                                         default: null
                                       - name: backup
@@ -12631,7 +13665,27 @@ components:
                                                   - long
                                                 doc: 'Log time from one test restore to the next, in milliseconds. Null: never.'
                                                 default: null
+                                              - name: at
+                                                type:
+                                                  - 'null'
+                                                  - string
+                                                doc: 'Time of day of a backup, as 02:30. The interval must then be whole days,
+                                                  or whole minutes that divide a day. Null: any time.'
+                                                default: null
+                                              - name: zone
+                                                type:
+                                                  - 'null'
+                                                  - string
+                                                doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                                default: null
                                         doc: 'Where and how often it is backed up. Null: never.'
+                                        default: null
+                                      - name: storedAs
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses
+                                          follow; the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                                         default: null
                                   doc: The guest's specification, as it was when this was decided.
                             - type: record
@@ -12708,6 +13762,12 @@ components:
                                   doc: 'What is lost by it, in nanoseconds: the owner''s last beat minus the snapshot, on
                                     the owner''s clock. 0 for nothing. Null: unknown.'
                                   default: null
+                                - name: storedAs
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                                  default: null
                             - type: record
                               name: ReplicateFinal
                               doc: Replication on that node is to snapshot the stopped volume and send it to the target, so
@@ -12731,6 +13791,12 @@ components:
                                 - name: targetIncarnation
                                   type: Incarnation
                                   doc: The life of the target for which the order holds.
+                                - name: storedAs
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                                  default: null
                             - type: record
                               name: SetAside
                               doc: Replication on that node is to move its superseded live volume out of the way, keeping
@@ -12754,6 +13820,12 @@ components:
                                     - string
                                   doc: 'Id of the snapshot that was promoted elsewhere last: what the volume holds beyond
                                     it has diverged. Null: none ever was.'
+                                  default: null
+                                - name: storedAs
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                                   default: null
                             - type: record
                               name: ReplicateNow
@@ -12817,6 +13889,12 @@ components:
                                 - name: why
                                   type: string
                                   doc: Who wants it gone, in words, for people.
+                                - name: storedAs
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
+                                  default: null
                             - type: record
                               name: GuestDeclared
                               doc: A guest was declared, or its specification changed.
@@ -12876,7 +13954,8 @@ components:
                                           doc: 'Why a guest is moved. SWITCHOVER: a person asked for it. RELOCATION: it could
                                             not be kept running where it was. DRAIN: its node is to give its guests away.
                                             FAILBACK: a node that its owner prefers has come back. EVACUATION: the pool of
-                                            the node it is on is full or faulted, or its interface there has no carrier.'
+                                            the node it is on is full or faulted, its interface there has no carrier, or that
+                                            node cannot start it.'
                                           symbols:
                                             - SWITCHOVER
                                             - RELOCATION
@@ -13444,7 +14523,8 @@ components:
                                             a live node are late. GUEST: a guest waits, is in error or does not answer. REPLICATION:
                                             a guest''s replication is paused or makes no snapshots. BACKUP: a guest''s backups
                                             are late, fail, are not proven or can be deleted. FENCING: a node has no usable
-                                            fence level, or is not switched on again.'
+                                            fence level, or is not switched on again. READINESS: no other node could start
+                                            a guest.'
                                           symbols:
                                             - CLUSTER
                                             - NODE
@@ -13455,6 +14535,7 @@ components:
                                             - REPLICATION
                                             - BACKUP
                                             - FENCING
+                                            - READINESS
                                         doc: What is wrong.
                                       - name: name
                                         type: string
@@ -14360,6 +15441,242 @@ components:
                                     - 'null'
                                     - string
                                   doc: 'Why it showed nothing. Null: there is a verdict.'
+                                  default: null
+                            - type: record
+                              name: GuestMaintenanceBegun
+                              doc: The guest's probe only reports from now on.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: who
+                                  type: string
+                                  doc: Who works on it.
+                                - name: why
+                                  type: string
+                                  doc: Why; may be empty.
+                                - name: durationMs
+                                  type: long
+                                  doc: For how much log time, in milliseconds.
+                            - type: record
+                              name: GuestMaintenanceEnded
+                              doc: The guest's probe counts again.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: reason
+                                  type: string
+                                  doc: Why it ended.
+                            - type: record
+                              name: ProbeExcused
+                              doc: The guest does not answer its probe, but lives, and is left alone.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: epoch
+                                  type: long
+                                  doc: The epoch under which it runs.
+                                - name: sign
+                                  type:
+                                    type: enum
+                                    name: LifeSign
+                                    doc: 'How a guest shows that it lives without answering its probe. REFUSES: it refuses
+                                      the probe. WORKS: the machine is given time, for as long as it works its disks. REBOOTS:
+                                      the machine was reset from inside.'
+                                    symbols:
+                                      - REFUSES
+                                      - WORKS
+                                      - REBOOTS
+                                  doc: How it shows that it lives.
+                                - name: detail
+                                  type: string
+                                  doc: What the node saw, in words, for people.
+                            - type: record
+                              name: GuestShutDown
+                              doc: The guest was shut down from inside. That is no failure.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: stays
+                                  type: boolean
+                                  doc: True if it counts as stopped from now on, false if it is started again.
+                            - type: record
+                              name: RetryScheduled
+                              doc: A guest in error will be tried again.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: afterMs
+                                  type: long
+                                  doc: After how much log time, in milliseconds.
+                            - type: record
+                              name: ErrorRetried
+                              doc: A guest in error is tried again, with all its restarts and relocations.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                            - type: record
+                              name: RestartsForgotten
+                              doc: A person has seen to the guest's restarts.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                            - type: record
+                              name: ReadinessChanged
+                              doc: What a node lacks to start a guest has changed.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: lacks
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The end of a sentence that begins with the node. Null: nothing.'
+                                  default: null
+                            - type: record
+                              name: NodePassedOver
+                              doc: A node could not start the guest. Other nodes are tried before it.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                            - type: record
+                              name: NodeChecked
+                              doc: A node has checked for the first time in this incarnation which guests it can start, or
+                                has other memory for machines.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: readiness
+                                  type:
+                                    type: record
+                                    name: NodeReadiness
+                                    doc: A node's last check of which guests it can start.
+                                    fields:
+                                      - name: incarnation
+                                        type: Incarnation
+                                        doc: The incarnation of that node.
+                                      - name: atNs
+                                        type: long
+                                        doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                                      - name: memoryBytes
+                                        type: long
+                                        doc: Memory that machines can have on the node in all, those that run there included,
+                                          in bytes.
+                                  doc: What it found.
+                            - type: record
+                              name: BackupTimeNoted
+                              doc: The last time for a guest's backup that has come. A backup is due if it is later than the
+                                one noted before.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: time
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: That moment.
+                            - type: record
+                              name: GuestRenaming
+                              doc: A guest gets another name as soon as nothing can be running it.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: to
+                                  type: string
+                                  doc: The new name.
+                            - type: record
+                              name: GuestRenamed
+                              doc: A guest has another name from now on.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: The new name.
+                                - name: from
+                                  type: string
+                                  doc: The name until now.
+                                - name: storedAs
+                                  type: string
+                                  doc: Name under which the nodes keep its data.
+                            - type: record
+                              name: DeletionBegun
+                              doc: A guest's data is to be deleted on these nodes, once the guest is forgotten.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: storedAs
+                                  type: string
+                                  doc: Name under which the nodes keep its data.
+                                - name: nodes
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: Names of the nodes.
+                            - type: record
+                              name: DeleteVolume
+                              doc: Replication on that node is to delete all that it keeps of a removed guest. It tries until
+                                that is done.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest; equal to the record's key.
+                                - name: epoch
+                                  type: long
+                                  doc: Number of this order, greater than any before in the cluster. The node files it and
+                                    accepts nothing for this volume that is lower.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The life of that node for which the order holds.
+                                - name: storedAs
+                                  type: string
+                                  doc: Name under which the nodes keep its data.
+                            - type: record
+                              name: DeletionAnswered
+                              doc: A node has deleted a removed guest's data, or could not.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: storedAs
+                                  type: string
+                                  doc: Name under which the nodes keep its data.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: found
+                                  type: boolean
+                                  doc: True if the node had anything of it.
+                                - name: failure
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Why it is not deleted yet, for people. Null: it is deleted.'
                                   default: null
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
