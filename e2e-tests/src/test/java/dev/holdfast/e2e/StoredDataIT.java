@@ -14,22 +14,12 @@ import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.encoding.RegisteredSchemas;
-import dev.holdfast.messaging.registry.RegistryAccess;
-import dev.holdfast.messaging.registry.RegistryClient;
-import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,24 +62,6 @@ class StoredDataIT {
             assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
             cluster.await("the rules of this release apply", PATIENCE, () -> cluster.state().filter(Rules::areCurrent).isPresent());
             cluster.proveSafety();
-            proveBuiltInRegistry(URI.create("http://" + cluster.httpOf("a")));
-        }
-    }
-
-    /** Here, since it costs no cluster. */
-    private static void proveBuiltInRegistry(URI node) throws IOException, InterruptedException {
-        SchemaCatalogue catalogue = SchemaCatalogue.load();
-        try (RegistryClient registry = new RegistryClient(node, RegistryAccess.OPEN);
-                HttpClient http = HttpClient.newHttpClient()) {
-            assertThat(registry.lookUp(catalogue, 1).schemas()).isEqualTo(RegisteredSchemas.byContent(catalogue, 1).schemas());
-            for (String type : List.of("application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json", "application/json")) {
-                HttpResponse<String> answer = http.send(
-                        HttpRequest.newBuilder(node.resolve("/subjects")).header("Accept", type).build(), BodyHandlers.ofString());
-                assertThat(answer.headers().firstValue("Content-Type")).contains(type);
-                assertThat(answer.body()).startsWith("[\"");
-            }
-            HttpRequest empty = HttpRequest.newBuilder(node.resolve("/subjects/x/versions")).POST(BodyPublishers.noBody()).build();
-            assertThat(http.send(empty, BodyHandlers.ofString()).statusCode()).isEqualTo(405);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.messaging.registry.Answer;
 import dev.holdfast.messaging.registry.RegistryView;
+import io.micronaut.core.annotation.Nullable;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -13,7 +14,6 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Produces;
 import io.micronaut.http.annotation.Put;
-import java.util.Optional;
 
 /** The schemas of this release in Confluent's paths, for UIs and foreign clients; writes answer 405. */
 @Controller
@@ -32,8 +32,8 @@ final class RegistryEndpoint {
     }
 
     @Post(uris = {"/subjects{/rest:.*}", "/compatibility{/rest:.*}"}, consumes = "*/*")
-    HttpResponse<String> post(HttpRequest<?> request, @Body Optional<String> body) {
-        return answer(request, body.orElse(""));
+    HttpResponse<String> post(HttpRequest<?> request, @Body @Nullable String body) {
+        return answer(request, body == null ? "" : body);
     }
 
     @Put(uris = {"/config{/rest:.*}", "/mode{/rest:.*}"}, consumes = "*/*")
