@@ -67,7 +67,11 @@ class ControllerChangesIT {
     /** The answer to a command is committed at once. */
     private static void causeCommit(TestCluster cluster) {
         OperatorCommand command = new OperatorCommand(
-                UUID.randomUUID().toString(), "tester", "test", Instant.now(), new OperatorCommand.RequestStart("none"));
+                UUID.randomUUID().toString(),
+                "tester",
+                "test",
+                Instant.now(),
+                new OperatorCommand.RequestStart("none"));
         cluster.access()
                 .producer()
                 .send(cluster.access().encoder().record(TopicCatalogue.OPERATOR_COMMANDS, "none", command));

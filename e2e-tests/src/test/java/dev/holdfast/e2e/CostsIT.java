@@ -75,7 +75,10 @@ class CostsIT {
 
         assertThat(cluster.holdfast(ExitCode.OK, "node", "stop", other, "--no-drain"))
                 .contains("Guest " + guest + " would end", "Stopped: " + other);
-        cluster.await("the guest ends", Duration.ofSeconds(30), () -> cluster.guestProcesses(owner).isEmpty());
+        cluster.await(
+                "the guest ends",
+                Duration.ofSeconds(30),
+                () -> cluster.guestProcesses(owner).isEmpty());
         cluster.start(one);
         cluster.start(other);
         cluster.awaitAnsweringAgain(epoch);

@@ -44,7 +44,8 @@ class DiskGrowthIT {
             long epoch = cluster.epoch();
             cluster.holdfast(0, "guest", "set", "box", "machine.disks.0.size=");
 
-            assertThat(cluster.holdfast(1, "guest", "set", "box", "machine.disks.0.size=8MiB")).contains("less than the 16MiB");
+            assertThat(cluster.holdfast(1, "guest", "set", "box", "machine.disks.0.size=8MiB"))
+                    .contains("less than the 16MiB");
             assertThat(cluster.holdfast(0, "guest", "set", "box", "machine.disks.0.size=48MiB"))
                     .contains("has 48MiB now")
                     .doesNotContain("next start");
@@ -60,13 +61,21 @@ class DiskGrowthIT {
 
             String mac = mac(second);
             cluster.holdfast(0, "guest", "stop", "box");
-            cluster.await("it stops", PATIENCE, () -> cluster.guest().filter(guest -> guest.runners().isEmpty()).isPresent());
+            cluster.await(
+                    "it stops",
+                    PATIENCE,
+                    () -> cluster.guest()
+                            .filter(guest -> guest.runners().isEmpty())
+                            .isPresent());
             cluster.holdfast(0, "guest", "set", "box", "machine.disks.0.size=64MiB");
             cluster.holdfast(0, "guest", "rename", "box", "crate");
             cluster.holdfast(0, "guest", "start", "crate");
-            cluster.await("it runs", PATIENCE, () -> cluster.state()
-                    .filter(state -> state.guests().get("crate").disks().get("system.raw") == 64 * MIB)
-                    .isPresent());
+            cluster.await(
+                    "it runs",
+                    PATIENCE,
+                    () -> cluster.state()
+                            .filter(state -> state.guests().get("crate").disks().get("system.raw") == 64 * MIB)
+                            .isPresent());
             assertThat(mac(second)).isEqualTo(mac);
             cluster.proveSafety();
         }

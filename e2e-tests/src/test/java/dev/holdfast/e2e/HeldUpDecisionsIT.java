@@ -82,7 +82,8 @@ class HeldUpDecisionsIT {
         try {
             long begun = System.nanoTime();
             expectAnAnswer();
-            System.out.printf("answered behind an open transaction after %d ms%n", (System.nanoTime() - begun) / 1_000_000);
+            System.out.printf(
+                    "answered behind an open transaction after %d ms%n", (System.nanoTime() - begun) / 1_000_000);
         } finally {
             foreign.close(Duration.ZERO);
         }
@@ -128,7 +129,10 @@ class HeldUpDecisionsIT {
                     .suspend();
 
             expectDecisions(decisions, "a thread that hangs");
-            cluster.await(node + " stands by", LONG, () -> !decides(node) && quorumOf(node).contains("RUNNING"));
+            cluster.await(
+                    node + " stands by",
+                    LONG,
+                    () -> !decides(node) && quorumOf(node).contains("RUNNING"));
         } finally {
             debugged.dispose();
         }

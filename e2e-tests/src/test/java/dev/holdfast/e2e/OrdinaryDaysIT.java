@@ -48,16 +48,24 @@ class OrdinaryDaysIT {
     @Test
     void aGuestInErrorRunsByItselfOnceWhatItWaitsForIsThere() throws IOException {
         Path needed = cluster.folder().resolve("database-is-up");
-        add("waits", 8101, "[ -e " + needed + " ] || exit 1; ", "restart: {maxRestarts: 1, maxRelocations: 0, retryError: 5s}");
+        add(
+                "waits",
+                8101,
+                "[ -e " + needed + " ] || exit 1; ",
+                "restart: {maxRestarts: 1, maxRelocations: 0, retryError: 5s}");
         cluster.await("a second retry", PATIENCE, () -> retries().size() >= 2);
-        cluster.await("an alert", PATIENCE, () -> !receivers.got("trouble", "waits").isEmpty());
+        cluster.await(
+                "an alert", PATIENCE, () -> !receivers.got("trouble", "waits").isEmpty());
         assertThat(retries()).startsWith(Duration.ofSeconds(5), Duration.ofSeconds(10));
         assertThat(receivers.got("over", "waits")).isEmpty();
 
         Files.createFile(needed);
 
         cluster.await("it answers", PATIENCE, () -> GuestFindings.answers(guest("waits")));
-        cluster.await("the alert is over", PATIENCE, () -> !receivers.got("over", "waits").isEmpty());
+        cluster.await(
+                "the alert is over",
+                PATIENCE,
+                () -> !receivers.got("over", "waits").isEmpty());
     }
 
     @Test
@@ -69,12 +77,16 @@ class OrdinaryDaysIT {
             awaitAnswering("crashes", epoch);
         }
 
-        cluster.await("an alert", PATIENCE, () -> !receivers.got("trouble", "crashes").isEmpty());
+        cluster.await(
+                "an alert", PATIENCE, () -> !receivers.got("trouble", "crashes").isEmpty());
         assertThat(receivers.got("trouble", "crashes").toString()).contains("keeps restarting");
         assertThat(cluster.holdfast("status").text()).contains("Guest crashes keeps restarting");
 
         cluster.holdfast(ExitCode.OK, "guest", "clear", "crashes");
-        cluster.await("the alert is over", PATIENCE, () -> !receivers.got("over", "crashes").isEmpty());
+        cluster.await(
+                "the alert is over",
+                PATIENCE,
+                () -> !receivers.got("over", "crashes").isEmpty());
     }
 
     @Test
@@ -85,9 +97,13 @@ class OrdinaryDaysIT {
 
         // Without its index the server answers the probe with 404.
         Files.delete(cluster.folder().resolve("serviced").resolve("index.html"));
-        cluster.await("its probe fails", PATIENCE, () -> guest("serviced").supervised().maintenance().silent());
+        cluster.await(
+                "its probe fails",
+                PATIENCE,
+                () -> guest("serviced").supervised().maintenance().silent());
         assertThat(cluster.holdfast("status").text()).contains("Guest serviced is in maintenance", "update");
-        assertThat(cluster.events(GuestEvent.StopGuest.class)).noneMatch(stop -> stop.guest().equals("serviced"));
+        assertThat(cluster.events(GuestEvent.StopGuest.class))
+                .noneMatch(stop -> stop.guest().equals("serviced"));
 
         cluster.holdfast(ExitCode.OK, "guest", "maintenance", "on", "serviced", "--for", "2s");
         awaitAnswering("serviced", epoch);
@@ -108,7 +124,11 @@ class OrdinaryDaysIT {
     }
 
     private long awaitAnswering(String name, long after) {
-        cluster.await(name + " answers", PATIENCE, () -> GuestFindings.answers(guest(name)) && guest(name).lastWriter().epoch() > after);
+        cluster.await(
+                name + " answers",
+                PATIENCE,
+                () -> GuestFindings.answers(guest(name))
+                        && guest(name).lastWriter().epoch() > after);
         return guest(name).lastWriter().epoch();
     }
 

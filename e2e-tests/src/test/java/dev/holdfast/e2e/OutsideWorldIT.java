@@ -44,14 +44,17 @@ class OutsideWorldIT {
         Map<String, Integer> known = new HashMap<>();
         registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         registry.createContext("/", exchange -> {
-            String asked = exchange.getRequestURI() + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            byte[] answer = ("{\"id\":" + known.computeIfAbsent(asked, _ -> known.size() + 1) + "}").getBytes(StandardCharsets.UTF_8);
+            String asked = exchange.getRequestURI()
+                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            byte[] answer = ("{\"id\":" + known.computeIfAbsent(asked, _ -> known.size() + 1) + "}")
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
             exchange.close();
         });
         registry.start();
-        URI url = URI.create("http://me:sesame@127.0.0.1:" + registry.getAddress().getPort());
+        URI url =
+                URI.create("http://me:sesame@127.0.0.1:" + registry.getAddress().getPort());
         cluster = TestCluster.withRegistry(GUEST, Duration.ofSeconds(3), url);
         cluster.keepFromOthers();
     }
@@ -69,14 +72,16 @@ class OutsideWorldIT {
         for (Topic topic : TopicCatalogue.ALL) {
             try (TopicTail tail = cluster.access().tail(topic).fromBeginning()) {
                 tail.valuesToEnd()
-                        .forEachRemaining(value -> assertThat(value == null ? "" : new String(value, StandardCharsets.ISO_8859_1))
-                                .doesNotContain("sesame"));
+                        .forEachRemaining(
+                                value -> assertThat(value == null ? "" : new String(value, StandardCharsets.ISO_8859_1))
+                                        .doesNotContain("sesame"));
             }
         }
         assertThat(cluster.holdfast(0, "schemas", "register", "-o", "json"))
                 .contains("http://127.0.0.1:")
                 .doesNotContain("sesame");
-        assertThat(cluster.holdfast("up", "--registry-url", "http://127.0.0.1:1").text())
+        assertThat(cluster.holdfast("up", "--registry-url", "http://127.0.0.1:1")
+                        .text())
                 .contains("was made with")
                 .doesNotContain("sesame");
     }
@@ -84,7 +89,8 @@ class OutsideWorldIT {
     @Test
     void aBackupIsMadeAtItsTimeOfDayAlthoughOneWasAskedForBefore() throws IOException {
         Path vault = Files.createDirectory(cluster.folder().resolve("vault"));
-        Path file = Files.writeString(cluster.folder().resolve("vault.yaml"), "address: " + vault + "\npassword: only-for-this-test\n");
+        Path file = Files.writeString(
+                cluster.folder().resolve("vault.yaml"), "address: " + vault + "\npassword: only-for-this-test\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         cluster.holdfast(0, "backup", "target", "set", file.toString());
         cluster.holdfast(0, "guest", "set", GUEST, "backup.to=vault", "backup.prove=none");
@@ -96,7 +102,8 @@ class OutsideWorldIT {
 
         assertThat(cluster.holdfast("status").text()).contains(at + " Asia/Kolkata");
         int before = backups().recent().size();
-        cluster.await("the next backup is made", PATIENCE, () -> backups().recent().size() > before);
+        cluster.await(
+                "the next backup is made", PATIENCE, () -> backups().recent().size() > before);
         BackupFiled filed = cluster.events(BackupFiled.class).getLast();
         assertThat(filed.commandId()).isNull();
         assertThat(filed.backup().at()).isAfter(time);

@@ -90,7 +90,8 @@ class ReadinessIT {
         Files.delete(program("late", second));
         cluster.kill(first);
 
-        cluster.await("both programs answer on " + third, WITHIN, () -> answersOnThird("app") && answersOnThird("late"));
+        cluster.await(
+                "both programs answer on " + third, WITHIN, () -> answersOnThird("app") && answersOnThird("late"));
         assertThat(cluster.events(GuestEvent.PromoteReplica.class))
                 .noneMatch(order -> order.guest().equals("app") && order.node().equals(second));
         cluster.awaitAnsweringElsewhere(first);
@@ -102,8 +103,7 @@ class ReadinessIT {
 
     private void everyViewSays(String gap) throws Exception {
         assertThat(cluster.holdfast(1, "status", "--short")).contains(gap);
-        assertThat(cluster.json(0, "status").toString())
-                .contains("\"failover\":{\"ready\":false,\"says\":\"" + gap);
+        assertThat(cluster.json(0, "status").toString()).contains("\"failover\":{\"ready\":false,\"says\":\"" + gap);
         assertThat(cluster.holdfast("doctor", "-o", "json").text()).contains(gap, "can run on " + first + ";");
         assertThat(Compose.answer(cluster.httpOf(third), "/metrics"))
                 .contains("holdfast_guest_unprotected{guest=\"app\"} 1", "holdfast_guest_unprotected{guest=\"vm\"} 0");
@@ -151,9 +151,13 @@ class ReadinessIT {
     }
 
     private void awaitReplicas(String guest) {
-        cluster.await(guest + " is replicated", WITHIN, () -> cluster.state()
-                .filter(state -> state.guests().get(guest).replicas().keySet().containsAll(List.of(second, third)))
-                .isPresent());
+        cluster.await(
+                guest + " is replicated",
+                WITHIN,
+                () -> cluster.state()
+                        .filter(state ->
+                                state.guests().get(guest).replicas().keySet().containsAll(List.of(second, third)))
+                        .isPresent());
     }
 
     private boolean isReady(String guest) {

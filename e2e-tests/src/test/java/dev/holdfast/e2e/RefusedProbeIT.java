@@ -36,7 +36,8 @@ class RefusedProbeIT {
     void aDatabaseThatIsAliveIsNotRestarted() throws IOException, SQLException {
         Assumptions.assumeTrue(POSTGRES.missing().isEmpty(), "PostgreSQL is not installed");
         try (TestCluster cluster = TestCluster.with(POSTGRES, Duration.ofSeconds(3))) {
-            Path data = cluster.processes().folder().node(cluster.owner()).volumes().resolve("postgres/live/data");
+            Path data =
+                    cluster.processes().folder().node(cluster.owner()).volumes().resolve("postgres/live/data");
             Files.writeString(
                     data.resolve("pg_hba.conf"), "host all shop samehost trust\nhost all all samehost scram-sha-256\n");
             execute(cluster, "create user probe password 'first-one'; select pg_reload_conf()");
@@ -58,7 +59,8 @@ class RefusedProbeIT {
                     "replication.thaw=" + SIGNAL.formatted("CONT", 0),
                     "replication.interval=10s");
             // As pg_ctl stop does it.
-            ProcessHandle.of(Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst()))
+            ProcessHandle.of(Long.parseLong(
+                            Files.readAllLines(data.resolve("postmaster.pid")).getFirst()))
                     .orElseThrow()
                     .destroy();
             cluster.awaitAnsweringAgain(epoch);

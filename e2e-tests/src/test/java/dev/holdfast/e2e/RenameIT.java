@@ -30,26 +30,32 @@ class RenameIT {
             cluster = shared;
             List<String> nodes = cluster.machines().config().nodes();
             String owner = cluster.owner();
-            String off = nodes.stream().filter(node -> !node.equals(owner)).toList().getLast();
+            String off =
+                    nodes.stream().filter(node -> !node.equals(owner)).toList().getLast();
             add("scrap", owner, "first");
             awaitReplica("scrap", off);
             cluster.beginLoad();
             cluster.kill(off);
 
-            assertThat(cluster.holdfast(2, "guest", "remove", "scrap", "--delete-data")).contains("--yes");
+            assertThat(cluster.holdfast(2, "guest", "remove", "scrap", "--delete-data"))
+                    .contains("--yes");
             assertThat(cluster.holdfast(0, "guest", "remove", "scrap", "--delete-data", "--yes"))
                     .contains("Node " + off + " is off");
             add("scrap", owner, "second");
-            assertThat(cluster.holdfast(2, "guest", "rename", "ledger", "books")).contains("--yes");
+            assertThat(cluster.holdfast(2, "guest", "rename", "ledger", "books"))
+                    .contains("--yes");
             cluster.holdfast(0, "guest", "rename", "ledger", "books", "--yes");
             add("ledger", owner, "other");
             assertThat(volumes(off).resolve("scrap")).exists();
 
             cluster.start(off);
             List.of("books", "scrap", "ledger").forEach(guest -> awaitReplica(guest, off));
-            cluster.await("the data is deleted", PATIENCE, () -> cluster.state()
-                    .filter(state -> state.storage().deletions().isEmpty())
-                    .isPresent());
+            cluster.await(
+                    "the data is deleted",
+                    PATIENCE,
+                    () -> cluster.state()
+                            .filter(state -> state.storage().deletions().isEmpty())
+                            .isPresent());
             for (String guest : List.of("books", "scrap")) {
                 cluster.holdfast(0, "guest", "switchover", guest, "--to", off);
             }
@@ -62,7 +68,8 @@ class RenameIT {
             assertThat(cluster.holdfast(0, "events", "--guest", "books", "--all"))
                     .containsOnlyOnce("ledger declared")
                     .contains("ledger is renamed to books");
-            assertThat(cluster.holdfast(0, "events", "--guest", "ledger", "--all")).doesNotContain("books");
+            assertThat(cluster.holdfast(0, "events", "--guest", "ledger", "--all"))
+                    .doesNotContain("books");
             cluster.proveSafety();
         }
     }
@@ -101,7 +108,8 @@ class RenameIT {
             assertThat(cluster.holdfast(0, "receipt", "notes")).contains(first, owner);
             cluster.holdfast(2, "receipt", "diary");
             assertThat(cluster.holdfast(0, "why", "notes")).contains("stop on " + owner, "renamed to notes");
-            assertThat(cluster.holdfast(0, "timeline", "--guest", "notes", "--all")).contains("diary: promote replica");
+            assertThat(cluster.holdfast(0, "timeline", "--guest", "notes", "--all"))
+                    .contains("diary: promote replica");
 
             cluster.holdfast(0, "backup", "restore", "notes", "--replace", "--backup", before, "--why", "test");
             assertThat(live("notes", owner).resolve("letter")).hasContent("before");
@@ -131,18 +139,26 @@ class RenameIT {
     }
 
     private void awaitReplica(String name, String node) {
-        cluster.await(node + " has a replica of " + name, PATIENCE, () -> guest(name)
-                .filter(guest -> guest.phase() instanceof GuestPhase.Running running
-                        && guest.replicas().containsKey(node)
-                        && guest.replicas().get(node).epoch() == running.runner().epoch())
-                .isPresent());
+        cluster.await(
+                node + " has a replica of " + name,
+                PATIENCE,
+                () -> guest(name)
+                        .filter(guest -> guest.phase() instanceof GuestPhase.Running running
+                                && guest.replicas().containsKey(node)
+                                && guest.replicas().get(node).epoch()
+                                        == running.runner().epoch())
+                        .isPresent());
     }
 
     private void awaitAnswer(String name, String node) {
-        cluster.await(name + " answers on " + node, PATIENCE, () -> guest(name)
-                .filter(guest ->
-                        guest.phase() instanceof GuestPhase.Running running && running.answering() && guest.mayRunOn(node))
-                .isPresent());
+        cluster.await(
+                name + " answers on " + node,
+                PATIENCE,
+                () -> guest(name)
+                        .filter(guest -> guest.phase() instanceof GuestPhase.Running running
+                                && running.answering()
+                                && guest.mayRunOn(node))
+                        .isPresent());
     }
 
     private Optional<GuestState> guest(String name) {
@@ -154,6 +170,8 @@ class RenameIT {
     }
 
     private Path live(String name, String node) {
-        return volumes(node).resolve(guest(name).orElseThrow().spec().storageName()).resolve("live");
+        return volumes(node)
+                .resolve(guest(name).orElseThrow().spec().storageName())
+                .resolve("live");
     }
 }

@@ -84,9 +84,12 @@ class SilentMachineIT {
         cluster.holdfast(0, "guest", "set", "vm", "restart.onShutdown=stay");
         long second = cluster.epoch();
         type(cluster, "(sleep 1; sync; poweroff -f) & true");
-        cluster.await("it counts as stopped", BOOT, () -> cluster.guest()
-                .filter(guest -> !guest.isWanted() && guest.phase() instanceof GuestPhase.Idle)
-                .isPresent());
+        cluster.await(
+                "it counts as stopped",
+                BOOT,
+                () -> cluster.guest()
+                        .filter(guest -> !guest.isWanted() && guest.phase() instanceof GuestPhase.Idle)
+                        .isPresent());
         assertThat(cluster.events(GuestShutDown.class))
                 .extracting(GuestShutDown::stays)
                 .containsExactly(false, true);
@@ -96,8 +99,10 @@ class SilentMachineIT {
         long third = cluster.epoch();
         int answers = cluster.events(GuestAnswering.class).size();
         type(cluster, "(sleep 1; halt -f) & true");
-        cluster.await("it is given up", BOOT.multipliedBy(2), () -> !cluster.events(GuestUnanswering.class)
-                .isEmpty());
+        cluster.await(
+                "it is given up",
+                BOOT.multipliedBy(2),
+                () -> !cluster.events(GuestUnanswering.class).isEmpty());
         assertThat(cluster.events(GuestUnanswering.class).getLast().summary()).contains("disks were idle for 30 s");
         cluster.awaitAnsweringAgain(third);
         assertThat(cluster.events(GuestAnswering.class)).hasSizeGreaterThan(answers);

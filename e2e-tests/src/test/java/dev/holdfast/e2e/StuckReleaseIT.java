@@ -42,7 +42,8 @@ class StuckReleaseIT {
             cluster.bringUp();
             PackedRecords.awaitRefused(cluster, large);
 
-            assertThat(cluster.ask(new OperatorCommand.RequestStart("none")).text()).contains("no guest");
+            assertThat(cluster.ask(new OperatorCommand.RequestStart("none")).text())
+                    .contains("no guest");
             cluster.proveSafety();
         }
     }

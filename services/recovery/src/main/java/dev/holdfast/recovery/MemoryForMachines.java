@@ -39,7 +39,8 @@ final class MemoryForMachines {
         List<GuestView> runs = guard.list() instanceof Answer.Given<List<GuestView>> given ? given.value() : List.of();
         return runs.stream()
                 .filter(run -> run.main() != null)
-                .collect(Collectors.toMap(GuestView::epoch, run -> (long) run.main().pid(), (one, _) -> one));
+                .collect(Collectors.toMap(
+                        GuestView::epoch, run -> (long) run.main().pid(), (one, _) -> one));
     }
 
     long bytes(String node, List<GuestState> machines) {

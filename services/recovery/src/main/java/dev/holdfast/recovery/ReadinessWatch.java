@@ -182,7 +182,8 @@ public final class ReadinessWatch implements AutoCloseable {
     }
 
     private void check(List<GuestState> allowed) throws InterruptedException {
-        Map<String, String> lacks = checks.run(allowed.stream().map(GuestState::spec).toList(), this::lack);
+        Map<String, String> lacks =
+                checks.run(allowed.stream().map(GuestState::spec).toList(), this::lack);
         sayNews(newest == null ? Map.of() : newest.lacks(), lacks);
         List<GuestState> machines =
                 allowed.stream().filter(guest -> guest.machineBytes() > 0).toList();

@@ -47,7 +47,9 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
     Optional<String> ahead() {
         try {
             requirements();
-            return volume().or(this::user).or(() -> program("command", spec.command())).or(this::probe);
+            return volume().or(this::user)
+                    .or(() -> program("command", spec.command()))
+                    .or(this::probe);
         } catch (Lack lack) {
             return Optional.of(lack.brief());
         } catch (InvalidGuestSpec invalid) {
@@ -97,7 +99,8 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
 
     private Optional<String> user() {
         return spec.runAs() != null && NativeCalls.effectiveUser() != 0
-                ? Optional.of("does not run as root, so it cannot change to user " + spec.runAs().user())
+                ? Optional.of("does not run as root, so it cannot change to user "
+                        + spec.runAs().user())
                 : Optional.empty();
     }
 

@@ -143,14 +143,51 @@ class ReadinessWatchTest {
         GuestSpec spec = CheckedNode.spec("db", fields);
         List<Discharged> ended = List.of(new Discharged(new Runner("b", CheckedNode.NOW, 4), Duration.ZERO));
         return new GuestState(
-                "db", spec, spec.requestedState(), false, new GuestPhase.Idle(), runners, ended, null, Map.of(),
-                Set.of(), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false, Replication.NONE, null,
+                "db",
+                spec,
+                spec.requestedState(),
+                false,
+                new GuestPhase.Idle(),
+                runners,
+                ended,
+                null,
+                Map.of(),
+                Set.of(),
+                null,
+                Map.of(),
+                null,
+                null,
+                0,
+                Attempts.NONE,
+                null,
+                null,
+                false,
+                Replication.NONE,
+                null,
                 supervision);
     }
 
     private static NodeState joined() {
         return new NodeState(
-                "b", CheckedNode.NOW, "boot", Liveness.LIVE, false, false, null, null, 1, 1, 1, Duration.ZERO,
-                Duration.ZERO, "process", 1, Map.of(), null, Map.of(), null, null);
+                "b",
+                CheckedNode.NOW,
+                "boot",
+                Liveness.LIVE,
+                false,
+                false,
+                null,
+                null,
+                1,
+                1,
+                1,
+                Duration.ZERO,
+                Duration.ZERO,
+                "process",
+                1,
+                Map.of(),
+                null,
+                Map.of(),
+                null,
+                null);
     }
 }

@@ -58,7 +58,9 @@ final class DiskGrowth {
     void look(GuestState guest) {
         boolean isThisRun = guest.phase() instanceof GuestPhase.Running running
                 && running.runner().epoch() == start.epoch();
-        if (!isThisRun || guest.disks().equals(measured) && tooSmall(guest.spec(), measured).isEmpty()) {
+        if (!isThisRun
+                || guest.disks().equals(measured)
+                        && tooSmall(guest.spec(), measured).isEmpty()) {
             return;
         }
         boolean rests = guest.spec().equals(tried) && System.nanoTime() - triedAt < AGAIN_AFTER.toNanos();

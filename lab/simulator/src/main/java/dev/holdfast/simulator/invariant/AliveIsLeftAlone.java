@@ -30,7 +30,8 @@ public final class AliveIsLeftAlone extends Invariant {
             case SupervisionEvent.GuestMaintenanceBegun begun -> inMaintenance.add(begun.guest());
             case SupervisionEvent.GuestMaintenanceEnded ended -> inMaintenance.remove(ended.guest());
             case GuestEvent.GuestRemoved removed -> inMaintenance.remove(removed.guest());
-            case GuestEvent.StopGuest stop when stop.failing() -> {
+            case GuestEvent.StopGuest stop
+            when stop.failing() -> {
                 require(alive.getOrDefault(stop.guest(), -1L) != stop.epoch(), stop.summary() + ", although it lives");
                 require(!inMaintenance.contains(stop.guest()), stop.summary() + ", although it is in maintenance");
             }

@@ -29,8 +29,13 @@ public final class RefuserIsPassedOver extends Invariant {
             case SupervisionEvent.NodePassedOver passed ->
                 refusers.computeIfAbsent(passed.guest(), _ -> new HashSet<>()).add(passed.node());
             // After these the node may be able to, or a person has seen to it.
-            case GuestEvent.StartConfirmed _, GuestEvent.GuestRequested _, GuestEvent.ErrorCleared _, GuestEvent.GuestRemoved _,
-                    SupervisionEvent.ReadinessChanged _, SupervisionEvent.RestartsForgotten _ -> refusers.remove(decision.event().entity());
+            case GuestEvent.StartConfirmed _,
+                    GuestEvent.GuestRequested _,
+                    GuestEvent.ErrorCleared _,
+                    GuestEvent.GuestRemoved _,
+                    SupervisionEvent.ReadinessChanged _,
+                    SupervisionEvent.RestartsForgotten _ ->
+                refusers.remove(decision.event().entity());
             case NodeEvent.NodeReplaced _, ClusterEvent.SettingsApplied _ -> refusers.clear();
             case GuestEvent.PromoteReplica promote -> judge(promote, after);
             default -> {}

@@ -21,7 +21,9 @@ final class GuestStrikes {
             refuse(machine, chance, lasts);
             return;
         }
-        List<String> there = machine.guard == null || machine.life == null ? List.of() : machine.guard.guests().names();
+        List<String> there = machine.guard == null || machine.life == null
+                ? List.of()
+                : machine.guard.guests().names();
         if (there.isEmpty()) {
             return;
         }

@@ -133,13 +133,11 @@ public final class History {
 
     /** The receipt that holds the decision of that number, or the newest of the guest of that name. */
     public Optional<Receipt> receipt(String subject) {
-        return answer(
-                indexed -> new IndexedReceipts(indexed.journal(), indexed.index()).find(subject),
-                past -> {
-                    Receipts receipts = new Receipts();
-                    Aliases aliases = aliasesAfter(past, receipts::take);
-                    return Receipts.find(receipts.all(), subject, aliases);
-                });
+        return answer(indexed -> new IndexedReceipts(indexed.journal(), indexed.index()).find(subject), past -> {
+            Receipts receipts = new Receipts();
+            Aliases aliases = aliasesAfter(past, receipts::take);
+            return Receipts.find(receipts.all(), subject, aliases);
+        });
     }
 
     /** Which guest a name meant, and when. */

@@ -73,12 +73,15 @@ class RenamedGuestTest {
 
         assertThat(lanes.lanes()).hasSize(1);
         assertThat(lanes.lanes().getFirst().spans()).anyMatch(span -> span.kind() == Lanes.Kind.WELL);
-        assertThat(lanes.marks()).filteredOn(mark -> mark.summary().startsWith("db declared")).hasSize(1);
+        assertThat(lanes.marks())
+                .filteredOn(mark -> mark.summary().startsWith("db declared"))
+                .hasSize(1);
     }
 
     @Test
     void theJournalReplaysWithItsCheckpoints() {
-        assertThat(new Replay(Recorded.CODECS).run(JOURNAL.iterator()).mismatches()).isZero();
+        assertThat(new Replay(Recorded.CODECS).run(JOURNAL.iterator()).mismatches())
+                .isZero();
     }
 
     private List<String> chain(String guest) {

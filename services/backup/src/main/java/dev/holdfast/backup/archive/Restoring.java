@@ -73,7 +73,9 @@ final class Restoring {
             return List.of("--include", "/" + Description.VOLUME);
         }
         List<String> flags = new ArrayList<>(List.of("--exclude=/*", "--exclude=!/" + Description.VOLUME));
-        description.thin().forEach(file -> flags.add("--exclude=" + new VolumePath(file.path()).pattern(description.root())));
+        description
+                .thin()
+                .forEach(file -> flags.add("--exclude=" + new VolumePath(file.path()).pattern(description.root())));
         return flags;
     }
 

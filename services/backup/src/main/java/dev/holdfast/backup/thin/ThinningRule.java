@@ -107,9 +107,13 @@ public final class ThinningRule {
                 .filter(each -> !known.requested().contains(each.getKey()))
                 .sorted(Map.Entry.comparingByValue())
                 .gather(Gatherers.windowSliding(2))
-                .filter(pair -> pair.getFirst().getValue().plus(APART).isBefore(pair.getLast().getValue()))
+                .filter(pair -> pair.getFirst()
+                        .getValue()
+                        .plus(APART)
+                        .isBefore(pair.getLast().getValue()))
                 .map(List::getLast)
-                .filter(each -> each.getValue().isAfter(keepFrom.minus(known.keep().daily())))
+                .filter(each ->
+                        each.getValue().isAfter(keepFrom.minus(known.keep().daily())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -95,7 +95,8 @@ class DescriptionTest {
         String whole = new String(description(7).encode(), StandardCharsets.UTF_8);
         for (String path : List.of("../x", "a/../../x", "/etc/x", "")) {
             String thin = "\"thin\" : [{\"path\": \"" + path + "\", \"bytes\": 7, \"data\": 0, \"mode\": 0}]";
-            assertThatThrownBy(() -> decode(whole.replace("\"thin\" : [ ]", thin))).hasMessageContaining("no valid 'path'");
+            assertThatThrownBy(() -> decode(whole.replace("\"thin\" : [ ]", thin)))
+                    .hasMessageContaining("no valid 'path'");
         }
     }
 }

@@ -139,7 +139,11 @@ abstract class BackupReading extends Verb {
 
     private Chosen choose(BackupTargetAccess at, String guest, String repository, Choice.Wish wish)
             throws BackupException, InterruptedException {
-        return Chosen.from(archive(at, repository), guest, wish, known(guest, repository).orElse(null))
+        return Chosen.from(
+                        archive(at, repository),
+                        guest,
+                        wish,
+                        known(guest, repository).orElse(null))
                 .tell(screen());
     }
 

@@ -79,7 +79,8 @@ final class BackupTable {
                     ? Map.of(repository, List.of())
                     : there.getValue().stream().collect(Collectors.groupingBy(Entry::repository));
             for (Map.Entry<String, List<Entry>> in : byRepository.entrySet()) {
-                rows.addAll(rows(guest, in.getKey(), there.getKey(), in.getValue(), policy == null ? null : policy.keep()));
+                rows.addAll(
+                        rows(guest, in.getKey(), there.getKey(), in.getValue(), policy == null ? null : policy.keep()));
             }
         }
         gone += (int) rows.stream().filter(row -> row.known() == Known.GONE).count();

@@ -29,9 +29,10 @@ final class KnownBackups {
     static Map<String, Known> of(BackupLedger ledger) {
         Map<String, Known> known = new HashMap<>();
         for (String guest : ledger.guests()) {
-            ledger.policy(guest).ifPresent(policy -> ledger.backups(guest).stream()
-                    .collect(Collectors.groupingBy(BackupLedger.Entry::repository))
-                    .forEach((repository, entries) -> known.put(repository, of(policy.keep(), entries))));
+            ledger.policy(guest)
+                    .ifPresent(policy -> ledger.backups(guest).stream()
+                            .collect(Collectors.groupingBy(BackupLedger.Entry::repository))
+                            .forEach((repository, entries) -> known.put(repository, of(policy.keep(), entries))));
         }
         return known;
     }

@@ -13,7 +13,10 @@ final class DatasetCheck {
 
     static Optional<Check> of(ClusterConfig config, String node, NodeFolder here) {
         try {
-            return of(node, config.dataset().isPresent(), Files.getFileStore(here.volumes()).type());
+            return of(
+                    node,
+                    config.dataset().isPresent(),
+                    Files.getFileStore(here.volumes()).type());
         } catch (IOException saidByTheDiskChecks) {
             return Optional.empty();
         }

@@ -25,7 +25,8 @@ final class StartChecks {
         List<String> able = new ArrayList<>();
         List<String> lacking = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
-        for (String node : state.settings().nodes().stream().filter(guest.spec()::allows).toList()) {
+        for (String node :
+                state.settings().nodes().stream().filter(guest.spec()::allows).toList()) {
             String lack = PlacementRules.lack(state, guest, node);
             if (lack != null) {
                 lacking.add(lack);
@@ -35,7 +36,8 @@ final class StartChecks {
                 unknown.add(node);
             }
         }
-        List<String> says = new ArrayList<>(able.isEmpty() ? List.of() : List.of("can run on " + String.join(", ", able)));
+        List<String> says =
+                new ArrayList<>(able.isEmpty() ? List.of() : List.of("can run on " + String.join(", ", able)));
         says.addAll(lacking);
         if (NodeChecks.areOn(state) && !unknown.isEmpty()) {
             says.add("no current readiness check of " + String.join(", ", unknown));
@@ -48,7 +50,8 @@ final class StartChecks {
                 guest.name(),
                 String.join("; ", says),
                 "all allowed nodes can run it",
-                "install what these nodes lack, or exclude them with 'guest set " + guest.name() + " nodes.allowed=[…]'"));
+                "install what these nodes lack, or exclude them with 'guest set " + guest.name()
+                        + " nodes.allowed=[…]'"));
     }
 
     /** That a node is away, or that a failover depends on one without a check, other checks say. */

@@ -56,23 +56,25 @@ final class DataDeletion {
         storageName = state.storage().names().storageName(guest);
         if (!confirmed) {
             Confirmation.require(
-                    (known == null ? "This deletes what a removed guest " + guest + " has left" : "This stops and removes " + guest
-                                    + ", and deletes its data")
+                    (known == null
+                                    ? "This deletes what a removed guest " + guest + " has left"
+                                    : "This stops and removes " + guest + ", and deletes its data")
                             + " on every node: volumes, replicas and branches. It cannot be undone. Backups stay.",
                     guest);
         }
         Operator operator = change.operator(access);
         OperatorCommand.Request request = new OperatorCommand.DeleteGuestData(guest);
         try (Timeline events = Timeline.fromNow(access)) {
-            Operator.Answer answer =
-                    operator.ask(UUID.randomUUID().toString(), request, SeenRule.of(state, request, _ -> Optional.empty()));
+            Operator.Answer answer = operator.ask(
+                    UUID.randomUUID().toString(), request, SeenRule.of(state, request, _ -> Optional.empty()));
             if (!answer.accepted()) {
                 return Change.show(screen, answer);
             }
             if (known != null) {
                 operator.withdraw(guest);
             }
-            Duration patience = change.timeout().plus(known == null ? Duration.ZERO : known.spec().stopGrace());
+            Duration patience = change.timeout()
+                    .plus(known == null ? Duration.ZERO : known.spec().stopGrace());
             Waiting.until(() -> isOver(answer, events), patience, LOOK);
             return show(answer, screen);
         }
@@ -96,7 +98,9 @@ final class DataDeletion {
         }
         return state.answered().contains(accepted.id())
                 && newest >= state.decisions()
-                && pending().stream().allMatch(node -> failures.containsKey(node) || !state.node(node).isLive());
+                && pending().stream()
+                        .allMatch(node ->
+                                failures.containsKey(node) || !state.node(node).isLive());
     }
 
     private List<String> pending() {

@@ -35,9 +35,11 @@ final class FailoverWarning {
     private FailoverWarning() {}
 
     /** Declares the guest, and warns of what that has changed. */
-    static Operator.Answer around(ClusterAccess access, Screen screen, GuestSpec spec, Supplier<Operator.Answer> declare) {
+    static Operator.Answer around(
+            ClusterAccess access, Screen screen, GuestSpec spec, Supplier<Operator.Answer> declare) {
         StateReader reader = new StateReader(access);
-        Supplier<ClusterState> state = () -> reader.read().map(PresentState::state).orElse(ClusterState.EMPTY);
+        Supplier<ClusterState> state =
+                () -> reader.read().map(PresentState::state).orElse(ClusterState.EMPTY);
         ClusterState before = state.get();
         Operator.Answer answer = declare.get();
         Consumer<String> warn = sentence -> screen.progress("warning: " + PlainText.line(sentence));
@@ -56,7 +58,8 @@ final class FailoverWarning {
         GuestState known = before.guests().get(spec.name());
         List<NodeState> awaited = before.nodes().values().stream()
                 .filter(node -> node.isLive() && NodeChecks.isCurrent(node) && spec.allows(node.name()))
-                .filter(node -> Needs.areNew(known != null && known.spec().allows(node.name()) ? known.spec() : null, spec))
+                .filter(node ->
+                        Needs.areNew(known != null && known.spec().allows(node.name()) ? known.spec() : null, spec))
                 .toList();
         long deadline = System.nanoTime() + CHECKED_WITHIN.toNanos();
         ClusterState after = reader.get();
@@ -72,15 +75,20 @@ final class FailoverWarning {
     }
 
     private static boolean lacksReport(List<NodeState> awaited, ClusterState state) {
-        return awaited.stream().anyMatch(node -> node.readiness().equals(state.node(node.name()).readiness()));
+        return awaited.stream()
+                .anyMatch(
+                        node -> node.readiness().equals(state.node(node.name()).readiness()));
     }
 
     /** The gap of the guest itself, and those that other guests did not have before. */
     static List<String> of(ClusterState before, ClusterState after, String guest) {
         Set<String> known = FailoverForecast.of(before).stream().map(Gap::guest).collect(Collectors.toSet());
         List<String> warnings = new ArrayList<>();
-        if (before.guests().containsKey(guest) && allowed(before, guest).size() > 1 && allowed(after, guest).size() == 1) {
-            warnings.add(guest + " is now allowed on " + allowed(after, guest).getFirst() + " only, so it cannot fail over");
+        if (before.guests().containsKey(guest)
+                && allowed(before, guest).size() > 1
+                && allowed(after, guest).size() == 1) {
+            warnings.add(
+                    guest + " is now allowed on " + allowed(after, guest).getFirst() + " only, so it cannot fail over");
         }
         List<Gap> gaps = FailoverForecast.of(after).stream()
                 .filter(gap -> gap.guest().equals(guest) || !known.contains(gap.guest()))

@@ -54,7 +54,8 @@ final class GuestMaintenance extends Verb {
     @Override
     public Integer call() {
         if (position == Switch.OFF && duration != null) {
-            throw Failure.badInput("--for goes with 'on'. To shorten a maintenance, run 'guest maintenance on " + guest + " --for ...'");
+            throw Failure.badInput("--for goes with 'on'. To shorten a maintenance, run 'guest maintenance on " + guest
+                    + " --for ...'");
         }
         OperatorCommand.Request request = position == Switch.ON
                 ? new OperatorCommand.BeginGuestMaintenance(guest, Objects.requireNonNullElse(duration, USUAL))

@@ -53,8 +53,8 @@ final class GuestRename extends Verb {
             GuestState known = KnownGuest.named(state.guests(), guest);
             requireNothingLeft(state, access);
             if (GuestSpecText.yaml(known.spec()).contains("${guest}")) {
-                screen().progress("warning: ${guest} will stand for " + to
-                        + ". If it names a file of the guest, write " + guest + " in its place first");
+                screen().progress("warning: ${guest} will stand for " + to + ". If it names a file of the guest, write "
+                        + guest + " in its place first");
             }
             boolean runs = !known.runners().isEmpty();
             if (runs && !yes) {
@@ -77,8 +77,9 @@ final class GuestRename extends Verb {
             isLeft = false;
         }
         if (isLeft) {
-            throw Failure.failed("a removed guest " + to + " has left data on the nodes. Delete it with './holdfast guest remove "
-                    + to + " --delete-data', or choose another name");
+            throw Failure.failed(
+                    "a removed guest " + to + " has left data on the nodes. Delete it with './holdfast guest remove "
+                            + to + " --delete-data', or choose another name");
         }
     }
 
@@ -86,12 +87,17 @@ final class GuestRename extends Verb {
     private Operator.Answer finish(Operator.Answer answer, GuestState known, ClusterAccess access, Operator operator) {
         StateReader reader = new StateReader(access);
         Supplier<ClusterState> state = () -> reader.read().orElseThrow().state();
-        Supplier<Optional<GuestState>> renamed = () -> Optional.ofNullable(state.get().guests().get(to))
+        Supplier<Optional<GuestState>> renamed = () -> Optional.ofNullable(
+                        state.get().guests().get(to))
                 .filter(now -> now.spec().storageName().equals(known.spec().storageName()));
-        if (!Waiting.until(() -> renamed.get().isPresent(), known.spec().stopGrace().plus(change.timeout()), LOOK)) {
-            throw Failure.noAnswer(guest + " has not stopped yet. The cluster renames it when it has. See './holdfast status'");
+        if (!Waiting.until(
+                () -> renamed.get().isPresent(), known.spec().stopGrace().plus(change.timeout()), LOOK)) {
+            throw Failure.noAnswer(
+                    guest + " has not stopped yet. The cluster renames it when it has. See './holdfast status'");
         }
-        renamed.get().filter(now -> !now.removing()).ifPresent(now -> operator.declare(now.spec().requested(now.requested())));
+        renamed.get()
+                .filter(now -> !now.removing())
+                .ifPresent(now -> operator.declare(now.spec().requested(now.requested())));
         if (!state.get().guests().containsKey(guest)) {
             operator.withdraw(guest);
         }
@@ -99,7 +105,7 @@ final class GuestRename extends Verb {
                 answer.id(),
                 answer.target(),
                 true,
-                guest + " is renamed to " + to + (known.isWanted() ? ", and starts again" : "") + "; its data stays in volumes/"
-                        + known.spec().storageName());
+                guest + " is renamed to " + to + (known.isWanted() ? ", and starts again" : "")
+                        + "; its data stays in volumes/" + known.spec().storageName());
     }
 }

@@ -42,7 +42,8 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
     int declare(ClusterAccess access, Change change) {
         requireStorage(known.spec(), changed, config.dataset().isPresent() ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
         resized().forEach(this::requireNotSmaller);
-        Operator.Answer answer = FailoverWarning.around(access, screen, changed, () -> change.operator(access).declare(changed));
+        Operator.Answer answer = FailoverWarning.around(
+                access, screen, changed, () -> change.operator(access).declare(changed));
         if (answer.accepted()) {
             warnOfAccount();
             resized().forEach(disk -> screen.progress(growth(disk, new StateReader(access), change.timeout())));
@@ -52,8 +53,9 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
 
     static void requireStorage(GuestSpec before, GuestSpec changed, VolumeKind kept) {
         if (changed.volume() != before.volume() && !changed.volume().isMetBy(kept)) {
-            throw Failure.failed("volume is %s, but this cluster keeps volumes as %s, and the guest would not start again"
-                    .formatted(lower(changed.volume()), lower(kept)));
+            throw Failure.failed(
+                    "volume is %s, but this cluster keeps volumes as %s, and the guest would not start again"
+                            .formatted(lower(changed.volume()), lower(kept)));
         }
     }
 
@@ -101,8 +103,12 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
                     data,
                     hasRun
                             ? known.lastWriter().node()
-                            : known.spec().nodes().allowed().stream().findFirst().orElse(null));
-            Path folder = hasRun ? node.live(name) : StagedVolume.place(node.volumes()).resolve(name);
+                            : known.spec().nodes().allowed().stream()
+                                    .findFirst()
+                                    .orElse(null));
+            Path folder = hasRun
+                    ? node.live(name)
+                    : StagedVolume.place(node.volumes()).resolve(name);
             return Optional.of(Files.size(folder.resolve(disk.file())));
         } catch (Failure | IOException notOnThisHost) {
             return Optional.empty();
@@ -111,7 +117,8 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
 
     private String growth(MachineDisk disk, StateReader reader, Duration patience) {
         String size = ByteSizeText.of(disk.sizeBytes());
-        if (!(known.phase() instanceof GuestPhase.Running running) || !known.disks().containsKey(disk.file())) {
+        if (!(known.phase() instanceof GuestPhase.Running running)
+                || !known.disks().containsKey(disk.file())) {
             return "note: %s grows to %s at the next start, at the latest".formatted(disk.file(), size);
         }
         boolean hasGrown = Waiting.until(
@@ -133,12 +140,15 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
                 && changed.machine() == null
                 && changed.runAs() != null
                 && !changed.runAs().equals(known.spec().runAs())) {
-            screen.progress("warning: the guest's files keep their owner. Stop the guest, and on node %s run: chown -R %s%s volumes/%s/live"
-                    .formatted(
-                            known.lastWriter().node(),
-                            changed.runAs().user(),
-                            changed.runAs().group() == null ? "" : ":" + changed.runAs().group(),
-                            known.spec().storageName()));
+            screen.progress(
+                    "warning: the guest's files keep their owner. Stop the guest, and on node %s run: chown -R %s%s volumes/%s/live"
+                            .formatted(
+                                    known.lastWriter().node(),
+                                    changed.runAs().user(),
+                                    changed.runAs().group() == null
+                                            ? ""
+                                            : ":" + changed.runAs().group(),
+                                    known.spec().storageName()));
         }
     }
 }

@@ -102,8 +102,8 @@ public final class Comeback {
         BackupPolicy policy = spec.backup();
         return policy == null
                 ? spec
-                : spec.backedUp(
-                        new BackupPolicy(target, policy.every(), policy.keep(), policy.prove(), policy.at(), policy.zone()));
+                : spec.backedUp(new BackupPolicy(
+                        target, policy.every(), policy.keep(), policy.prove(), policy.at(), policy.zone()));
     }
 
     /** The names of the other clusters whose guests would start here for the first time. It refuses if one of them still answers. */

@@ -58,26 +58,68 @@ class FailoverWarningTest {
 
     private static GuestState machine(String name, int gibibytes, String more) {
         String text = "name: %s\nmachine: {memory: %dGiB, disks: [{file: a.raw}]}\nport: 80\nprobe: {kind: tcp}\n%s";
-        GuestSpec spec = ((GuestSpecReading.Accepted) GuestSpecFile.parse(name, text.formatted(name, gibibytes, more))).spec();
+        GuestSpec spec =
+                ((GuestSpecReading.Accepted) GuestSpecFile.parse(name, text.formatted(name, gibibytes, more))).spec();
         Runner runner = new Runner("a", FIRST, 1);
         return new GuestState(
-                name, spec, spec.requestedState(), false, new GuestPhase.Starting(runner), List.of(runner), List.of(),
-                null, Map.of(), Set.of(), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false,
+                name,
+                spec,
+                spec.requestedState(),
+                false,
+                new GuestPhase.Starting(runner),
+                List.of(runner),
+                List.of(),
+                null,
+                Map.of(),
+                Set.of(),
+                null,
+                Map.of(),
+                null,
+                null,
+                0,
+                Attempts.NONE,
+                null,
+                null,
+                false,
                 Replication.NONE);
     }
 
     private static ClusterState state(GuestState... guests) {
         return new ClusterState(
                 new ClusterSettings(1, "id", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", ""),
-                1, false, null, null, 1, 0, List.of(),
+                1,
+                false,
+                null,
+                null,
+                1,
+                0,
+                List.of(),
                 Map.of("a", node("a", 64), "b", node("b", 4), "c", node("c", 4)),
                 Stream.of(guests).collect(Collectors.toMap(GuestState::name, guest -> guest)));
     }
 
     private static NodeState node(String name, long gibibytes) {
         return new NodeState(
-                name, FIRST, "boot", Liveness.LIVE, false, false, null, null, 1, 1, 1, Duration.ZERO, Duration.ZERO,
-                "process", 1, Map.of(), null, new MachineHost("7.2", true, gibibytes << 30, List.of()), Map.of(), null,
+                name,
+                FIRST,
+                "boot",
+                Liveness.LIVE,
+                false,
+                false,
+                null,
+                null,
+                1,
+                1,
+                1,
+                Duration.ZERO,
+                Duration.ZERO,
+                "process",
+                1,
+                Map.of(),
+                null,
+                new MachineHost("7.2", true, gibibytes << 30, List.of()),
+                Map.of(),
+                null,
                 null);
     }
 }

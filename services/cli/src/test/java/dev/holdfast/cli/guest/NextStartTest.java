@@ -78,7 +78,8 @@ class NextStartTest {
     void whatItCallsRefusedIsRefused() {
         NextStart.FIELDS.forEach((field, effect) -> {
             if (effect == NextStart.Effect.REFUSED) {
-                assertThatThrownBy(() -> new SpecEdit(MACHINE).set(field + "=other")).isInstanceOf(Failure.class);
+                assertThatThrownBy(() -> new SpecEdit(MACHINE).set(field + "=other"))
+                        .isInstanceOf(Failure.class);
             }
         });
     }
@@ -97,7 +98,8 @@ class NextStartTest {
     })
     void whatWaitsForTheNextStartOfAGuestOnNodeAIsNamed(String assignments, String later) {
         ClusterState declared = Fold.apply(ClusterState.EMPTY, new GuestEvent.GuestDeclared("vm", MACHINE));
-        GuestState running = Fold.apply(declared, new GuestEvent.StartGuest("vm", 1, "a", new Incarnation(1, 1), true, MACHINE))
+        GuestState running = Fold.apply(
+                        declared, new GuestEvent.StartGuest("vm", 1, "a", new Incarnation(1, 1), true, MACHINE))
                 .guests()
                 .get("vm");
         SpecEdit edit = new SpecEdit(MACHINE);

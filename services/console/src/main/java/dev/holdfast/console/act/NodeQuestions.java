@@ -46,7 +46,8 @@ final class NodeQuestions {
             facts.add("No guest runs on node " + name + ".");
         }
         if (!moving.isEmpty()) {
-            facts.add("Moves to another node: " + Cost.some(moving) + ". A guest stops for its move and loses no data.");
+            facts.add(
+                    "Moves to another node: " + Cost.some(moving) + ". A guest stops for its move and loses no data.");
         }
         if (!staying.isEmpty()) {
             facts.add("Cannot move now, and stays on node " + name + ": " + Cost.some(staying) + ".");

@@ -86,7 +86,9 @@ public record Fact(String name, String value) {
         return policy == null
                 ? ""
                 : "to " + policy.to() + " every " + DurationText.of(policy.every())
-                        + (policy.at() == null ? "" : " at " + policy.at() + " " + Objects.requireNonNullElse(policy.zone(), "UTC"))
+                        + (policy.at() == null
+                                ? ""
+                                : " at " + policy.at() + " " + Objects.requireNonNullElse(policy.zone(), "UTC"))
                         + (policy.prove() == null
                                 ? ", proofs are off"
                                 : ", a proof every " + DurationText.of(policy.prove()));

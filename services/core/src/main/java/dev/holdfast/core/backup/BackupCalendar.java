@@ -58,9 +58,11 @@ public record BackupCalendar(LocalDateTime first, Duration every, ZoneId zone) {
     }
 
     private Stream<Instant> around(Instant now) {
-        long passed = Duration.between(first, LocalDateTime.ofInstant(now, zone)).dividedBy(every);
+        long passed =
+                Duration.between(first, LocalDateTime.ofInstant(now, zone)).dividedBy(every);
         long reach = LARGEST_SHIFT.dividedBy(every) + 2;
         return LongStream.rangeClosed(passed - reach, passed + reach)
-                .mapToObj(number -> first.plus(every.multipliedBy(number)).atZone(zone).toInstant());
+                .mapToObj(number ->
+                        first.plus(every.multipliedBy(number)).atZone(zone).toInstant());
     }
 }

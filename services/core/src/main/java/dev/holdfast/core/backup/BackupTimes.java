@@ -57,8 +57,8 @@ public record BackupTimes(
     /** Of a guest whose backups to a target begin now. */
     public static BackupTimes beginning(Duration now) {
         return new BackupTimes(
-                now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null, null,
-                null, null);
+                now, Map.of(), now, now, null, null, null, null, 0, null, null, List.of(), null, null, null, null, null,
+                null);
     }
 
     /** From when the interval to the next backup counts; null before the first. */

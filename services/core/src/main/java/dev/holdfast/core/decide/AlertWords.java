@@ -108,7 +108,8 @@ final class AlertWords {
     }
 
     static String refusedProbe(GuestState guest) {
-        return WARNING + "guest " + guest.name() + " runs, but its probe is refused: " + guest.supervised().alive().detail();
+        return WARNING + "guest " + guest.name() + " runs, but its probe is refused: "
+                + guest.supervised().alive().detail();
     }
 
     static String replication(GuestState guest) {

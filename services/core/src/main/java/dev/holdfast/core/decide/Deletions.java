@@ -29,7 +29,9 @@ final class Deletions {
             return Answer.no("that is no name of a guest: it has 1 to 40 characters a-z, 0-9 or '-'");
         }
         GuestState guest = state.guests().get(name);
-        String volume = guest == null ? state.storage().names().storageName(name) : guest.spec().storageName();
+        String volume = guest == null
+                ? state.storage().names().storageName(name)
+                : guest.spec().storageName();
         String owner = state.storage().names().guestOf(volume);
         if (!owner.equals(name)) {
             return Answer.no(name + " was renamed to " + owner + ", and its data belongs to that guest");
@@ -43,7 +45,8 @@ final class Deletions {
         if (state.storage().deleting(volume).isEmpty()) {
             turn.decide(
                     Rule.OPERATOR,
-                    new StorageEvent.DeletionBegun(name, volume, state.settings().nodes()));
+                    new StorageEvent.DeletionBegun(
+                            name, volume, state.settings().nodes()));
         }
         return Answer.yes((guest == null ? "the data of " + name : name + " is stopped and forgotten, and its data")
                 + " is deleted on every node; its backups stay");

@@ -19,7 +19,8 @@ final class DiskSizeRule {
         for (MachineDisk disk : next.machine().disks()) {
             Long has = known.disks().get(disk.file());
             boolean stays = known.spec().machine().disks().stream()
-                    .anyMatch(old -> old.file().equals(disk.file()) && Objects.equals(old.sizeBytes(), disk.sizeBytes()));
+                    .anyMatch(
+                            old -> old.file().equals(disk.file()) && Objects.equals(old.sizeBytes(), disk.sizeBytes()));
             if (has != null && disk.sizeBytes() != null && disk.sizeBytes() < has && !stays) {
                 return "size " + ByteSizeText.of(disk.sizeBytes()) + " is less than the " + ByteSizeText.of(has)
                         + " that disk " + disk.file() + " has; a disk can only grow";

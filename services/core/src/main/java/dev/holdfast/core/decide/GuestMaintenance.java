@@ -51,10 +51,12 @@ final class GuestMaintenance {
         if (maintenance.silent()) {
             Duration within = guest.spec().probe().timing().startWithin();
             turn.decide(Rule.OPERATOR, begun(guest, command, within));
-            return Commands.Answer.yes(guest.name() + " does not answer yet: its maintenance ends in " + DurationText.of(within)
-                    + " (probe.startWithin), and it is restarted unless it answers by then");
+            return Commands.Answer.yes(guest.name() + " does not answer yet: its maintenance ends in "
+                    + DurationText.of(within) + " (probe.startWithin), and it is restarted unless it answers by then");
         }
-        turn.decide(Rule.OPERATOR, new SupervisionEvent.GuestMaintenanceEnded(guest.name(), StoredText.of(command.who()) + " ended it"));
+        turn.decide(
+                Rule.OPERATOR,
+                new SupervisionEvent.GuestMaintenanceEnded(guest.name(), StoredText.of(command.who()) + " ended it"));
         return Commands.Answer.yes("the maintenance of " + guest.name() + " is over");
     }
 
@@ -67,9 +69,15 @@ final class GuestMaintenance {
         turn.decide(Rule.OPERATOR, new SupervisionEvent.GuestMaintenanceEnded(guest.name(), "its time is over"));
         if (maintenance.silent() && guest.isWanted() && guest.phase() instanceof GuestPhase.Running running) {
             Runner runner = running.runner();
-            turn.decide(Rule.RESTART_POLICY, new GuestEvent.StopGuest(
-                    guest.name(), runner.epoch(), runner.node(), runner.incarnation(), true,
-                    "it does not answer at the end of its maintenance"));
+            turn.decide(
+                    Rule.RESTART_POLICY,
+                    new GuestEvent.StopGuest(
+                            guest.name(),
+                            runner.epoch(),
+                            runner.node(),
+                            runner.incarnation(),
+                            true,
+                            "it does not answer at the end of its maintenance"));
         }
         return true;
     }

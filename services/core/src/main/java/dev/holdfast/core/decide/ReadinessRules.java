@@ -39,7 +39,9 @@ final class ReadinessRules {
         }
         NodeReadiness before = node.readiness();
         NodeReadiness now = new NodeReadiness(report.incarnation(), report.at(), report.memoryBytes());
-        if (before == null || !before.incarnation().equals(now.incarnation()) || before.memoryBytes() != now.memoryBytes()) {
+        if (before == null
+                || !before.incarnation().equals(now.incarnation())
+                || before.memoryBytes() != now.memoryBytes()) {
             turn.decide(Rule.OWN_REPORT, new NodeEvent.NodeChecked(node.name(), now));
         } else {
             turn.observe(state -> Observation.checked(state, node.name(), now));
@@ -57,7 +59,9 @@ final class ReadinessRules {
     static void passOver(Turn turn, String name, String node) {
         turn.decide(Rule.PLACEMENT, new SupervisionEvent.NodePassedOver(name, node));
         GuestState guest = turn.state().guests().get(name);
-        if (guest.move() != null && guest.lastWriter() != null && !guest.lastWriter().node().equals(node)) {
+        if (guest.move() != null
+                && guest.lastWriter() != null
+                && !guest.lastWriter().node().equals(node)) {
             turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(name, false, node + " cannot start it"));
         }
     }
@@ -69,7 +73,8 @@ final class ReadinessRules {
             return false;
         }
         Optional<String> next = Candidates.of(turn.state(), guest, writer.name()).ranked().stream()
-                .filter(node -> !passedOver.contains(node) && !guest.attempts().tried().contains(node))
+                .filter(node ->
+                        !passedOver.contains(node) && !guest.attempts().tried().contains(node))
                 .filter(node -> lack(turn.state(), guest, node) == null)
                 .findFirst();
         next.ifPresent(node -> turn.decide(
@@ -92,7 +97,11 @@ final class ReadinessRules {
     private static boolean wouldLoseMuchMore(ClusterState state, GuestState guest, String node) {
         LastWriter writer = guest.lastWriter();
         Snapshot own = guest.replicas().get(node);
-        if (writer == null || own == null || guest.lossAccepted() || !Rules.areCurrent(state) || hasItsWriter(state, guest)) {
+        if (writer == null
+                || own == null
+                || guest.lossAccepted()
+                || !Rules.areCurrent(state)
+                || hasItsWriter(state, guest)) {
             return false;
         }
         return guest.replicas().entrySet().stream()
@@ -124,7 +133,10 @@ final class ReadinessRules {
         if (readiness == null || guest.machineBytes() == 0 || Candidates.takesRoomOn(guest, node)) {
             return null;
         }
-        long missing = state.load(node).machineBytes() + guest.machineBytes() + NodeChecks.QEMU_BYTES - readiness.memoryBytes();
+        long missing = state.load(node).machineBytes()
+                + guest.machineBytes()
+                + NodeChecks.QEMU_BYTES
+                - readiness.memoryBytes();
         return missing > 0 ? node + " lacks " + ByteSizeText.of(missing) + " of memory" : null;
     }
 }

@@ -36,7 +36,8 @@ final class Renames {
         try {
             guest.spec().named(to, null);
         } catch (InvalidGuestSpec invalid) {
-            return "the new name '" + to + "' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'";
+            return "the new name '" + to
+                    + "' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'";
         }
         if (state.guests().containsKey(to)) {
             return "guest " + to + " already exists";
@@ -88,7 +89,8 @@ final class Renames {
     }
 
     private static void stop(Turn turn, GuestState guest, Runner runner) {
-        if (guest.requested() != RequestedState.IGNORED && turn.state().node(runner.node()).isLive()) {
+        if (guest.requested() != RequestedState.IGNORED
+                && turn.state().node(runner.node()).isLive()) {
             turn.decide(
                     Rule.OPERATOR,
                     new GuestEvent.StopGuest(

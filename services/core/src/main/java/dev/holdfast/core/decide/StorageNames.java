@@ -45,7 +45,8 @@ public final class StorageNames {
                         .filter(given -> storageName.equals(guest) && !given.equals(guest))
                         .map(given -> "the name " + guest + " stands for the data in " + given))
                 .or(() -> Optional.of("the data of an earlier guest " + guest + " is being deleted")
-                        .filter(_ -> storageName.equals(guest) && of(state, guest).isEmpty()))
+                        .filter(_ ->
+                                storageName.equals(guest) && of(state, guest).isEmpty()))
                 .map(why -> why + ". Use another name for now, and change it afterwards with 'guest rename'");
     }
 
@@ -92,7 +93,8 @@ public final class StorageNames {
 
     /** An order names its volume, so that no node has to look it up in a state that may lag. */
     static Event withVolume(ClusterState state, Event event) {
-        GuestState guest = event instanceof GuestEvent.VolumeOrder order ? state.guests().get(order.guest()) : null;
+        GuestState guest =
+                event instanceof GuestEvent.VolumeOrder order ? state.guests().get(order.guest()) : null;
         String volume = guest == null ? null : guest.spec().storedAs();
         if (volume == null) {
             return event;

@@ -168,7 +168,10 @@ final class Symptoms {
         } else if (guest.phase() instanceof GuestPhase.Errored) {
             add(own(Kind.GUEST, guest), AlertWords.guest(state, guest), Duration.ZERO);
         } else if (finding.fails() || !GuestFindings.answers(guest) && !SupervisionFindings.isWorkedOn(state, guest)) {
-            add(causeOfOutage(guest).orElseGet(() -> own(Kind.GUEST, guest)), AlertWords.guest(state, guest), graceOf(guest));
+            add(
+                    causeOfOutage(guest).orElseGet(() -> own(Kind.GUEST, guest)),
+                    AlertWords.guest(state, guest),
+                    graceOf(guest));
         }
         if (finding.area() == Finding.Area.GUEST && guest.supervised().maintenance() == null) {
             ofSupervision(guest);

@@ -8,7 +8,8 @@ import java.time.Duration;
 public sealed interface SupervisionEvent extends GuestEvent {
 
     /** It does not answer its probe, but lives, and is left alone. */
-    record ProbeExcused(String guest, String node, long epoch, LifeSign sign, String detail) implements SupervisionEvent {
+    record ProbeExcused(String guest, String node, long epoch, LifeSign sign, String detail)
+            implements SupervisionEvent {
         @Override
         public String summary() {
             return guest + " on " + node + " " + sign.says() + ": " + detail;
@@ -19,7 +20,8 @@ public sealed interface SupervisionEvent extends GuestEvent {
     record GuestMaintenanceBegun(String guest, String who, String why, Duration duration) implements SupervisionEvent {
         @Override
         public String summary() {
-            return guest + " is in maintenance for " + DurationText.of(duration) + ", by " + who + (why.isBlank() ? "" : ": " + why);
+            return guest + " is in maintenance for " + DurationText.of(duration) + ", by " + who
+                    + (why.isBlank() ? "" : ": " + why);
         }
     }
 
@@ -35,7 +37,8 @@ public sealed interface SupervisionEvent extends GuestEvent {
     record GuestShutDown(String guest, String node, boolean stays) implements SupervisionEvent {
         @Override
         public String summary() {
-            return guest + " was shut down from inside on " + node + (stays ? " and stays stopped" : " and is started again");
+            return guest + " was shut down from inside on " + node
+                    + (stays ? " and stays stopped" : " and is started again");
         }
     }
 
@@ -67,7 +70,9 @@ public sealed interface SupervisionEvent extends GuestEvent {
     record ReadinessChanged(String guest, String node, String lacks) implements SupervisionEvent {
         @Override
         public String summary() {
-            return lacks == null ? guest + " can start on " + node + " again" : guest + " cannot start on " + node + ": " + node + " " + lacks;
+            return lacks == null
+                    ? guest + " can start on " + node + " again"
+                    : guest + " cannot start on " + node + ": " + node + " " + lacks;
         }
     }
 

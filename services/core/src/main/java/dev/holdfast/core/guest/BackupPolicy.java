@@ -33,7 +33,11 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
             checks.between("prove", prove, SHORTEST, LONGEST);
         }
         if (at != null) {
-            checks.that(TIME_OF_DAY.matcher(at).matches(), "at", at, "must be a time of day in quotes, \"00:00\" to \"23:59\"");
+            checks.that(
+                    TIME_OF_DAY.matcher(at).matches(),
+                    "at",
+                    at,
+                    "must be a time of day in quotes, \"00:00\" to \"23:59\"");
             checks.that(
                     every == null || fitsDays(every),
                     "every",
@@ -41,7 +45,11 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
                     "must be whole days beside 'at', or whole minutes that divide a day, for example 7d or 6h");
         }
         if (zone != null) {
-            checks.that(ZONE.matcher(zone).matches(), "zone", zone, "must be a time zone, for example Europe/Berlin or UTC");
+            checks.that(
+                    ZONE.matcher(zone).matches(),
+                    "zone",
+                    zone,
+                    "must be a time zone, for example Europe/Berlin or UTC");
         }
         checks.refuseIfAny();
     }

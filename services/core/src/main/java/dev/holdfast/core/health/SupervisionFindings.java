@@ -22,15 +22,24 @@ public final class SupervisionFindings {
         List<Finding> findings = new ArrayList<>();
         String name = guest.name();
         if (guest.supervised().maintenance() != null) {
-            findings.add(warning(name, "is " + maintenance(state, guest), "to end it now, run 'guest maintenance off " + name + "'"));
+            findings.add(warning(
+                    name,
+                    "is " + maintenance(state, guest),
+                    "to end it now, run 'guest maintenance off " + name + "'"));
         }
         if (refusesProbe(guest)) {
-            findings.add(warning(name, alive(guest.supervised().alive()),
-                    "it is not restarted for this; correct the probe's login or request with 'guest set " + name + " probe.FIELD=...'"));
+            findings.add(warning(
+                    name,
+                    alive(guest.supervised().alive()),
+                    "it is not restarted for this; correct the probe's login or request with 'guest set " + name
+                            + " probe.FIELD=...'"));
         }
         if (keepsRestarting(state, guest)) {
-            findings.add(warning(name, "keeps restarting: it failed " + Supervision.MANY_ENDS + " times within an hour",
-                    "see logs/guest-" + name + ".log on its node; after you have fixed the cause, run 'guest clear " + name + "'"));
+            findings.add(warning(
+                    name,
+                    "keeps restarting: it failed " + Supervision.MANY_ENDS + " times within an hour",
+                    "see logs/guest-" + name + ".log on its node; after you have fixed the cause, run 'guest clear "
+                            + name + "'"));
         }
         return findings;
     }
@@ -46,7 +55,8 @@ public final class SupervisionFindings {
 
     /** An error says more. */
     public static boolean keepsRestarting(ClusterState state, GuestState guest) {
-        return guest.isWanted() && guest.supervised().keepsRestarting(state.clock().now());
+        return guest.isWanted()
+                && guest.supervised().keepsRestarting(state.clock().now());
     }
 
     /** Whether a person works on it while it runs on a live node: its silence is no news to anybody. */
@@ -64,13 +74,17 @@ public final class SupervisionFindings {
     /** Who works on the guest, and for how long still. It must be in maintenance. */
     public static String maintenance(ClusterState state, GuestState guest) {
         Supervision.Maintenance maintenance = guest.supervised().maintenance();
-        return "in maintenance for " + ClusterHealth.rounded(maintenance.until().minus(state.clock().now())) + " more, by "
+        return "in maintenance for "
+                + ClusterHealth.rounded(maintenance.until().minus(state.clock().now())) + " more, by "
                 + maintenance.who() + (maintenance.why().isBlank() ? "" : ": " + maintenance.why());
     }
 
     /** When its error is tried again, as the end of a sentence; empty if it is not. */
     public static String retry(ClusterState state, GuestState guest) {
         Duration at = guest.supervised().retryAt();
-        return at == null ? "" : "; next try in " + ClusterHealth.rounded(at.minus(state.clock().now()));
+        return at == null
+                ? ""
+                : "; next try in "
+                        + ClusterHealth.rounded(at.minus(state.clock().now()));
     }
 }

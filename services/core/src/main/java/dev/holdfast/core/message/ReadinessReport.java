@@ -12,7 +12,8 @@ import java.util.Map;
  * @param memoryBytes what machines can have on the node in all, those that run there included
  * @param lacks for each such guest what the node lacks apart from memory, as the end of a sentence that begins with the node
  */
-public record ReadinessReport(String node, Incarnation incarnation, Duration at, long memoryBytes, Map<String, String> lacks)
+public record ReadinessReport(
+        String node, Incarnation incarnation, Duration at, long memoryBytes, Map<String, String> lacks)
         implements Message {
 
     public ReadinessReport {

@@ -51,7 +51,9 @@ public record Needs(List<String> programs, List<String> secrets, RunAs runAs, Ma
             return Optional.of(command.get(1)).filter(file -> file.startsWith("/"));
         }
         int option = JAVA.matcher(command.getFirst()).matches() ? command.indexOf("-jar") : -1;
-        return option < 0 ? Optional.empty() : command.stream().skip(option + 1L).findFirst();
+        return option < 0
+                ? Optional.empty()
+                : command.stream().skip(option + 1L).findFirst();
     }
 
     /**

@@ -38,19 +38,24 @@ public record Aliases(List<Alias> all) {
 
     /** The storage name that the name stood for in that decision. */
     public String storageName(String guest, long decision) {
-        return newest(alias -> alias.holds(guest, decision)).map(Alias::storedAs).orElse(guest);
+        return newest(alias -> alias.holds(guest, decision))
+                .map(Alias::storedAs)
+                .orElse(guest);
     }
 
     /** That of the guest which has the name, or else of the one that was removed under it, or else the name itself. */
     public String storageName(String guest) {
-        return newest(alias -> alias.guest().equals(guest) && guestOf(alias.storedAs()).equals(guest))
+        return newest(alias ->
+                        alias.guest().equals(guest) && guestOf(alias.storedAs()).equals(guest))
                 .map(Alias::storedAs)
                 .orElse(guest);
     }
 
     /** The newest name of the guest with that storage name. */
     public String guestOf(String storageName) {
-        return newest(alias -> alias.storedAs().equals(storageName)).map(Alias::guest).orElse(storageName);
+        return newest(alias -> alias.storedAs().equals(storageName))
+                .map(Alias::guest)
+                .orElse(storageName);
     }
 
     /** Whether a name in that decision meant the guest that a person means by this one now. */
@@ -60,7 +65,9 @@ public record Aliases(List<Alias> all) {
 
     /** Every name that the guest with that storage name may have had. */
     public List<String> namesOf(String storageName) {
-        Stream<String> others = all.stream().filter(alias -> alias.storedAs().equals(storageName)).map(Alias::guest);
+        Stream<String> others = all.stream()
+                .filter(alias -> alias.storedAs().equals(storageName))
+                .map(Alias::guest);
         return Stream.concat(Stream.of(storageName), others).distinct().toList();
     }
 

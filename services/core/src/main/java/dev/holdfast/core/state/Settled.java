@@ -13,14 +13,15 @@ final class Settled {
 
     /** False is always safe: the guest is looked at in each turn then. */
     static boolean isSettled(GuestState guest) {
-        return guest.supervised().maintenance() == null && switch (guest.phase()) {
-            case GuestPhase.Starting _, GuestPhase.Stopping _ -> true;
-            case GuestPhase.Idle _ -> !guest.isWanted() && !guest.removing();
-            case GuestPhase.Errored _ -> guest.requested() != RequestedState.STARTED && !guest.removing();
-            case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _ -> false;
-            case GuestPhase.Running running ->
-                staysPut(guest, running.runner()) && leavesNothing(guest, running.runner());
-        };
+        return guest.supervised().maintenance() == null
+                && switch (guest.phase()) {
+                    case GuestPhase.Starting _, GuestPhase.Stopping _ -> true;
+                    case GuestPhase.Idle _ -> !guest.isWanted() && !guest.removing();
+                    case GuestPhase.Errored _ -> guest.requested() != RequestedState.STARTED && !guest.removing();
+                    case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _ -> false;
+                    case GuestPhase.Running running ->
+                        staysPut(guest, running.runner()) && leavesNothing(guest, running.runner());
+                };
     }
 
     private static boolean staysPut(GuestState guest, Runner runner) {

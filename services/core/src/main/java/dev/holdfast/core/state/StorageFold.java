@@ -85,7 +85,9 @@ public final class StorageFold {
             when answer.failure() == null -> without(deletions, each -> each.is(answer.storedAs(), answer.node()));
             // Declared again before it was forgotten: it stays, and so does its data.
             case GuestEvent.GuestDeclared declared ->
-                without(deletions, each -> each.storedAs().equals(declared.spec().storageName()));
+                without(
+                        deletions,
+                        each -> each.storedAs().equals(declared.spec().storageName()));
             default -> deletions;
         };
     }

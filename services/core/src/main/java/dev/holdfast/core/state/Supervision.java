@@ -18,7 +18,12 @@ import java.util.stream.Stream;
  * @param retryAt when its error is tried again; null if that is not scheduled
  */
 public record Supervision(
-        Alive alive, Maintenance maintenance, Map<String, String> lacks, List<String> passedOver, List<Duration> ends, int retries,
+        Alive alive,
+        Maintenance maintenance,
+        Map<String, String> lacks,
+        List<String> passedOver,
+        List<Duration> ends,
+        int retries,
         Duration retryAt) {
 
     public static final Supervision NONE = new Supervision(null, null, Map.of(), List.of(), List.of(), 0, null);
@@ -65,11 +70,13 @@ public record Supervision(
     Supervision withLack(String node, String what) {
         return what == null
                 ? new Supervision(alive, maintenance, Sorted.without(lacks, node), others(node), ends, retries, retryAt)
-                : new Supervision(alive, maintenance, Sorted.with(lacks, node, what), passedOver, ends, retries, retryAt);
+                : new Supervision(
+                        alive, maintenance, Sorted.with(lacks, node, what), passedOver, ends, retries, retryAt);
     }
 
     Supervision passingOver(String node) {
-        List<String> next = Stream.concat(others(node).stream(), Stream.of(node)).toList();
+        List<String> next =
+                Stream.concat(others(node).stream(), Stream.of(node)).toList();
         return new Supervision(alive, maintenance, lacks, next, ends, retries, retryAt);
     }
 

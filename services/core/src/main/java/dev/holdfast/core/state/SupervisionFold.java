@@ -39,8 +39,10 @@ final class SupervisionFold {
                 yield before.probed(new Supervision.Alive(e.sign(), e.detail()), false);
             }
             case SupervisionEvent.GuestMaintenanceBegun e -> {
-                boolean silent = before.maintenance() != null && before.maintenance().silent();
-                yield before.withMaintenance(new Supervision.Maintenance(e.who(), e.why(), now.plus(e.duration()), silent));
+                boolean silent =
+                        before.maintenance() != null && before.maintenance().silent();
+                yield before.withMaintenance(
+                        new Supervision.Maintenance(e.who(), e.why(), now.plus(e.duration()), silent));
             }
             case SupervisionEvent.GuestMaintenanceEnded _ -> before.withMaintenance(null);
             case SupervisionEvent.GuestShutDown _ -> {

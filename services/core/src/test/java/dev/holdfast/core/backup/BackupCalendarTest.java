@@ -26,7 +26,8 @@ class BackupCalendarTest {
         "P7D,  2026-01-14T12:00:00Z, 2026-01-11T01:30:00Z, 2026-01-18T01:30:00Z",
     })
     void eachTimeComesOnce(Duration every, Instant now, Instant last, Instant next) {
-        BackupCalendar calendar = BackupCalendar.of(policy(every, "Europe/Berlin")).orElseThrow();
+        BackupCalendar calendar =
+                BackupCalendar.of(policy(every, "Europe/Berlin")).orElseThrow();
 
         assertThat(calendar.last(now)).isEqualTo(last);
         assertThat(calendar.next(now)).isEqualTo(next);
@@ -34,7 +35,8 @@ class BackupCalendarTest {
 
     @Test
     void aZoneThatThisJvmDoesNotKnowIsReadButHasNoCalendar() {
-        assertThat(BackupCalendar.of(policy(Duration.ofDays(1), "Mars/Olympus"))).isEmpty();
+        assertThat(BackupCalendar.of(policy(Duration.ofDays(1), "Mars/Olympus")))
+                .isEmpty();
     }
 
     private static BackupPolicy policy(Duration every, String zone) {

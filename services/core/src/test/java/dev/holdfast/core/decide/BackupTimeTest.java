@@ -132,7 +132,8 @@ class BackupTimeTest {
     }
 
     private void tell(int day) {
-        cluster.report(new BackupTimeReached("db", "a", cluster.machine("a").incarnation, NIGHT.plus(Duration.ofDays(day))));
+        cluster.report(
+                new BackupTimeReached("db", "a", cluster.machine("a").incarnation, NIGHT.plus(Duration.ofDays(day))));
         world.passes(Duration.ZERO);
     }
 

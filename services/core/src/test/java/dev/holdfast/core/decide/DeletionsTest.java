@@ -66,7 +66,8 @@ class DeletionsTest {
         settle();
         cluster.declare(Guests.db());
         assertThat(cluster.db().spec().storedAs()).isNull();
-        assertThat(cluster.last(GuestEvent.StartGuest.class).epoch()).isGreaterThan(orders().getLast().epoch());
+        assertThat(cluster.last(GuestEvent.StartGuest.class).epoch())
+                .isGreaterThan(orders().getLast().epoch());
     }
 
     @Test
@@ -85,7 +86,8 @@ class DeletionsTest {
         Seen seen = SeenRule.of(cluster.state(), new DeleteGuestData("web"), _ -> Optional.empty());
         cluster.declare(Guests.named("web"));
 
-        assertThat(cluster.ask("test", new DeleteGuestData("web"), seen).accepted()).isFalse();
+        assertThat(cluster.ask("test", new DeleteGuestData("web"), seen).accepted())
+                .isFalse();
     }
 
     @Test
@@ -93,7 +95,8 @@ class DeletionsTest {
         cluster.ask(new RenameGuest("db", "shop", true));
         settle();
 
-        assertThat(cluster.ask("test", new DeleteGuestData("db"), null).answer()).contains("was renamed to shop");
+        assertThat(cluster.ask("test", new DeleteGuestData("db"), null).answer())
+                .contains("was renamed to shop");
         cluster.ask(new OperatorCommand.RemoveGuest("shop", false));
         settle();
         cluster.ask(new DeleteGuestData("shop"));

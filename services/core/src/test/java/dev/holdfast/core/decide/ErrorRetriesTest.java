@@ -23,7 +23,8 @@ class ErrorRetriesTest {
     void theWaitBeginsAtAMinuteAndDoublesUpToAQuarterOfAnHour() {
         for (int round = 0; round < 6; round++) {
             crashUntilInError(cluster);
-            cluster.alertClockJumps(cluster.last(SupervisionEvent.RetryScheduled.class).after().minusSeconds(5));
+            cluster.alertClockJumps(
+                    cluster.last(SupervisionEvent.RetryScheduled.class).after().minusSeconds(5));
             cluster.beatsFor(Duration.ofSeconds(2));
             assertThat(cluster.db().phase()).isInstanceOf(GuestPhase.Errored.class);
             cluster.beatsFor(Duration.ofSeconds(5));
@@ -109,7 +110,11 @@ class ErrorRetriesTest {
             cluster.orders.crashes("db");
             alerted.passes(90);
         }
-        assertThat(alerted.messages()).singleElement().extracting(AlertMessage::body).asString().contains("guest db keeps restarting");
+        assertThat(alerted.messages())
+                .singleElement()
+                .extracting(AlertMessage::body)
+                .asString()
+                .contains("guest db keeps restarting");
 
         cluster.ask(new OperatorCommand.ClearGuest("db"));
         alerted.passes(200);
@@ -142,7 +147,8 @@ class ErrorRetriesTest {
                 cluster.orders.crashes("db");
             }
             cluster.beatsFor(Duration.ofSeconds(1));
-            while (!cluster.orders.open().isEmpty() && !(cluster.orders.open().getFirst() instanceof GuestEvent.StartGuest)) {
+            while (!cluster.orders.open().isEmpty()
+                    && !(cluster.orders.open().getFirst() instanceof GuestEvent.StartGuest)) {
                 cluster.orders.carryOutNext();
             }
             if (cluster.db().lastWriter() != null) {

@@ -58,8 +58,7 @@ class FailoverForecastTest {
         reports("c", 8 * GIB, Map.of());
 
         assertThat(gaps())
-                .containsExactly(
-                        "if a fails, m3 cannot start: b lacks 3.3 GiB of memory, c lacks 256 MiB of memory");
+                .containsExactly("if a fails, m3 cannot start: b lacks 3.3 GiB of memory, c lacks 256 MiB of memory");
     }
 
     @Test
@@ -73,8 +72,9 @@ class FailoverForecastTest {
             for (int guest = 0; guest < 4; guest++) {
                 runOnA(machine("m" + guest, 1 + random.nextInt(6)));
             }
-            List<String> forecast =
-                    FailoverForecast.of(cluster.state()).stream().map(Gap::guest).toList();
+            List<String> forecast = FailoverForecast.of(cluster.state()).stream()
+                    .map(Gap::guest)
+                    .toList();
 
             cluster.crashUntilFenced("a");
             cluster.orders.carryOutAll();

@@ -38,7 +38,13 @@ final class NodeReports {
         Runner runner = cluster.db().runners().getFirst();
         cluster.machine(runner.node()).running.remove("db");
         cluster.report(new GuestReport.GuestStopped(
-                        "db", runner.epoch(), runner.node(), runner.incarnation(), clock(cluster, runner), false, "powered off")
+                        "db",
+                        runner.epoch(),
+                        runner.node(),
+                        runner.incarnation(),
+                        clock(cluster, runner),
+                        false,
+                        "powered off")
                 .afterShutdown());
     }
 
@@ -52,7 +58,15 @@ final class NodeReports {
                     cluster.orders.forgetAll();
                     Runner runner = new Runner(start.node(), start.incarnation(), start.epoch());
                     cluster.report(new GuestReport.StartFailed(
-                            "db", start.epoch(), start.node(), start.incarnation(), clock(cluster, runner), true, false, "no bridge", true));
+                            "db",
+                            start.epoch(),
+                            start.node(),
+                            start.incarnation(),
+                            clock(cluster, runner),
+                            true,
+                            false,
+                            "no bridge",
+                            true));
                 } else {
                     cluster.orders.carryOutNext();
                 }

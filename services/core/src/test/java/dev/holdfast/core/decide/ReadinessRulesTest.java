@@ -92,7 +92,9 @@ class ReadinessRulesTest {
         NodeReports.lacks(cluster, "b", NO_BRIDGE);
         NodeReports.lacks(cluster, "c", NO_BRIDGE);
 
-        assertThat(cluster.ask("test", new OperatorCommand.Switchover("db", "b"), null).answer()).isEqualTo("b has no bridge br1");
+        assertThat(cluster.ask("test", new OperatorCommand.Switchover("db", "b"), null)
+                        .answer())
+                .isEqualTo("b has no bridge br1");
         cluster.ask(new OperatorCommand.BeginMaintenance("a"));
         NodeReports.passes(cluster, 5);
         assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
@@ -109,7 +111,9 @@ class ReadinessRulesTest {
 
         NodeReports.passes(empty, 5, "a");
 
-        assertThat(empty.events(GuestEvent.StartGuest.class)).extracting(GuestEvent.StartGuest::node).containsExactly("a", "b");
+        assertThat(empty.events(GuestEvent.StartGuest.class))
+                .extracting(GuestEvent.StartGuest::node)
+                .containsExactly("a", "b");
     }
 
     @Test
@@ -139,6 +143,8 @@ class ReadinessRulesTest {
     }
 
     private List<String> starts() {
-        return cluster.events(GuestEvent.StartGuest.class).stream().map(GuestEvent.StartGuest::node).toList();
+        return cluster.events(GuestEvent.StartGuest.class).stream()
+                .map(GuestEvent.StartGuest::node)
+                .toList();
     }
 }

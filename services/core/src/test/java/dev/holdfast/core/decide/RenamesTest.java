@@ -65,7 +65,8 @@ class RenamesTest {
         assertThat(cluster.guest("shop").phase()).isInstanceOf(GuestPhase.Running.class);
         assertThat(cluster.guest("shop").runners()).hasSize(1);
         assertThat(cluster.events(GuestEvent.StartGuest.class))
-                .allMatch(start -> !start.newVolume() && start.spec().storageName().equals("db"));
+                .allMatch(start ->
+                        !start.newVolume() && start.spec().storageName().equals("db"));
         assertThat(cluster.events(GuestEvent.PromoteReplica.class))
                 .hasSize(comesBack ? 0 : 1)
                 .allMatch(promote -> promote.storageName().equals("db"));
@@ -103,7 +104,8 @@ class RenamesTest {
                         cluster.last(GuestEvent.DropAside.class),
                         cluster.last(GuestEvent.ReplicateFinal.class),
                         cluster.last(GuestEvent.PromoteReplica.class)))
-                .allMatch(order -> order.guest().equals("shop") && order.storageName().equals("db"));
+                .allMatch(order ->
+                        order.guest().equals("shop") && order.storageName().equals("db"));
     }
 
     @Test
@@ -112,9 +114,11 @@ class RenamesTest {
         long before = cluster.state().decisions();
         rename("db", "shop");
 
-        cluster.read("guest.specs", "db", new GuestSpecChange("again", "test", "test", Instant.EPOCH, Guests.db(), its));
+        cluster.read(
+                "guest.specs", "db", new GuestSpecChange("again", "test", "test", Instant.EPOCH, Guests.db(), its));
         GuestEvent.StartGuest start = cluster.last(GuestEvent.StartGuest.class);
-        cluster.report(new ReplicaReport.SetAsideDone("db", "c", cluster.machine("c").incarnation, 1, "1-newer", 5, null));
+        cluster.report(
+                new ReplicaReport.SetAsideDone("db", "c", cluster.machine("c").incarnation, 1, "1-newer", 5, null));
 
         assertThat(start.newVolume()).isTrue();
         assertThat(start.spec().storageName()).matches("db\\.\\d+");

@@ -69,7 +69,9 @@ class SignsOfLifeTest {
             NodeReports.passes(cluster, 4);
         }
 
-        assertThat(cluster.events(GuestEvent.StartGuest.class)).hasSize(10).allMatch(start -> start.node().equals("a"));
+        assertThat(cluster.events(GuestEvent.StartGuest.class))
+                .hasSize(10)
+                .allMatch(start -> start.node().equals("a"));
         assertThat(cluster.db().attempts().failures()).isZero();
     }
 
@@ -147,7 +149,8 @@ class SignsOfLifeTest {
     void aMaintenanceWithoutAnEndInSightIsRefused() {
         for (Duration duration : List.of(Duration.ZERO, Duration.ofDays(8), Duration.ofMillis(Long.MAX_VALUE))) {
             maintain(duration);
-            assertThat(cluster.last(ClusterEvent.CommandAnswered.class).accepted()).isFalse();
+            assertThat(cluster.last(ClusterEvent.CommandAnswered.class).accepted())
+                    .isFalse();
         }
     }
 

@@ -29,7 +29,10 @@ public final class Oversized {
     public static byte[] note(String why, byte[] value) {
         byte[] line = (MARK + why + "\n").getBytes(StandardCharsets.US_ASCII);
         byte[] kept = value == null ? new byte[0] : beginning(value);
-        return ByteBuffer.allocate(line.length + kept.length).put(line).put(kept).array();
+        return ByteBuffer.allocate(line.length + kept.length)
+                .put(line)
+                .put(kept)
+                .array();
     }
 
     /** Null for null. */

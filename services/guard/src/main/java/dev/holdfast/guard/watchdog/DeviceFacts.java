@@ -53,9 +53,10 @@ public final class DeviceFacts {
 
     void requireStoppable() throws IOException {
         if (Files.exists(root.resolve(IPMI)) && (device.equals(LEGACY) || !Files.exists(file()))) {
-            throw new IOException(device + (device.equals(LEGACY) ? " may be the BMC's watchdog" : " does not exist")
-                    + ". The driver ipmi_watchdog cannot be used: it makes no device with a number. Unload it, load the driver of"
-                    + " the board's watchdog, such as iTCO_wdt, sp5100_tco or wdat_wdt, and name a device of /sys/class/watchdog");
+            throw new IOException(
+                    device + (device.equals(LEGACY) ? " may be the BMC's watchdog" : " does not exist")
+                            + ". The driver ipmi_watchdog cannot be used: it makes no device with a number. Unload it, load the driver of"
+                            + " the board's watchdog, such as iTCO_wdt, sp5100_tco or wdat_wdt, and name a device of /sys/class/watchdog");
         }
         if (device.equals(LEGACY)) {
             throw new IOException(

@@ -52,10 +52,7 @@ final class SpareMemory {
 
     /** Bytes that this machine, or this container, can give now. 0 if the kernel does not say. */
     static long available() {
-        return available(
-                NodeMemory.now(),
-                text(CGROUP.resolve("memory.max")),
-                text(CGROUP.resolve("memory.stat")));
+        return available(NodeMemory.now(), text(CGROUP.resolve("memory.max")), text(CGROUP.resolve("memory.stat")));
     }
 
     /** The same from the texts of its cgroup. Only a container has a limit at the root of its cgroups. */

@@ -92,8 +92,8 @@ public final class WorkerMain {
             GuestSpec spec = job.spec().parsed();
             Archive archive = new Archive(
                     TargetFile.ofNode(folder, order.target()), spec.storageName(), WorkerJob.resticWork(folder));
-            return WorkerLine.proved(prover.prove(
-                    archive, spec, order.target(), order.backup(), order.thorough(), this::at));
+            return WorkerLine.proved(
+                    prover.prove(archive, spec, order.target(), order.backup(), order.thorough(), this::at));
         }
     }
 

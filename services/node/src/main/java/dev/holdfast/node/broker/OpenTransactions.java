@@ -73,7 +73,8 @@ final class OpenTransactions {
                 && group.errorCode() == Errors.NONE.code()
                 && (members.get(true).isEmpty()
                         || members.get(false).stream()
-                                .anyMatch(other -> !other.assignment().activeTasks().isEmpty()));
+                                .anyMatch(other ->
+                                        !other.assignment().activeTasks().isEmpty()));
     }
 
     private static boolean isOverdue(Open open, Duration age) {
@@ -86,6 +87,9 @@ final class OpenTransactions {
     }
 
     private static Key keyOf(Open open) {
-        return new Key(open.id(), open.begun(), open.isOfDecisionMaker() ? open.topics().size() : 0);
+        return new Key(
+                open.id(),
+                open.begun(),
+                open.isOfDecisionMaker() ? open.topics().size() : 0);
     }
 }

@@ -83,8 +83,10 @@ final class SilentMembers {
     boolean removeStalled() throws ExecutionException, InterruptedException, TimeoutException {
         List<Member> stalled = inTheWay(describe(LIMIT.toNanos()));
         for (Member member : stalled) {
-            LOG.warn("the heartbeat log moves and nothing is decided, so {} leaves the group: {}",
-                    member.clientId(), leave(member));
+            LOG.warn(
+                    "the heartbeat log moves and nothing is decided, so {} leaves the group: {}",
+                    member.clientId(),
+                    leave(member));
         }
         return !stalled.isEmpty();
     }
@@ -96,7 +98,9 @@ final class SilentMembers {
                 .toList();
         return !holders.isEmpty()
                 ? holders
-                : group.members().stream().filter(member -> member.memberEpoch() < group.assignmentEpoch()).toList();
+                : group.members().stream()
+                        .filter(member -> member.memberEpoch() < group.assignmentEpoch())
+                        .toList();
     }
 
     DescribedGroup describe(long withinNanos) throws ExecutionException, InterruptedException, TimeoutException {

@@ -41,7 +41,8 @@ final class StallWatch {
     private final ResentAssignments assignments;
     private final DecisionStall stall = new DecisionStall();
     private final OpenTransactions transactions = new OpenTransactions();
-    private final Thread thread = Thread.ofPlatform().daemon().name("stall-watch").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("stall-watch").unstarted(this::run);
     private volatile Duration beat;
     private volatile boolean closed;
 

@@ -63,7 +63,10 @@ final class StoredInputs {
             List<Change> changes = changes(stored, limits);
             if (!changes.isEmpty()) {
                 replace(segment, stored, changes);
-                LOG.warn("{}: {} batches held records that are too large to read; they were shortened", segment, changes.size());
+                LOG.warn(
+                        "{}: {} batches held records that are too large to read; they were shortened",
+                        segment,
+                        changes.size());
             }
         }
     }

@@ -27,8 +27,19 @@ class TimeTellerTest {
     private ClusterState state = ClusterState.EMPTY;
 
     TimeTellerTest() {
-        read("cluster.settings", 0, new ClusterSettings(
-                1, "cluster", "topic", List.of("a", "b", "c"), Timing.DEFAULT, Duration.ofSeconds(15), 3, "jo", "why"));
+        read(
+                "cluster.settings",
+                0,
+                new ClusterSettings(
+                        1,
+                        "cluster",
+                        "topic",
+                        List.of("a", "b", "c"),
+                        Timing.DEFAULT,
+                        Duration.ofSeconds(15),
+                        3,
+                        "jo",
+                        "why"));
         read("node.heartbeats", 0, heartbeat("b"));
         read("node.heartbeats", 1, heartbeat("c"));
         GuestSpec db = TestGuests.spec("db", "backup: {to: vault, at: '02:30', zone: Europe/Berlin}");
@@ -39,7 +50,8 @@ class TimeTellerTest {
     void theFirstLiveNodeRepeatsTheLastTimeUntilItIsNoted() {
         TimeTeller teller = teller("b");
 
-        assertThat(look(teller, 0)).containsExactly(new BackupReport.BackupTimeReached("db", "b", TestGuests.FIRST, NIGHT));
+        assertThat(look(teller, 0))
+                .containsExactly(new BackupReport.BackupTimeReached("db", "b", TestGuests.FIRST, NIGHT));
         assertThat(look(teller, 19)).isEmpty();
         List<BackupReport> again = look(teller, 20);
         assertThat(again).hasSize(1);
@@ -63,8 +75,21 @@ class TimeTellerTest {
 
     private static Heartbeat heartbeat(String node) {
         return new Heartbeat(
-                node, "topic", TestGuests.FIRST, "boot", 1, Map.of(), 0, -1, Duration.ofSeconds(1), Duration.ofSeconds(10),
-                Duration.ofSeconds(5), "process", 1, Map.of(), null);
+                node,
+                "topic",
+                TestGuests.FIRST,
+                "boot",
+                1,
+                Map.of(),
+                0,
+                -1,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(5),
+                "process",
+                1,
+                Map.of(),
+                null);
     }
 
     private void read(String topic, long offset, Message body) {

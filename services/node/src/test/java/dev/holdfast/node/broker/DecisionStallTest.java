@@ -93,6 +93,7 @@ class DecisionStallTest {
 
     private boolean look() {
         now = now.plus(LOOK);
-        return stall.isStalled(new DecisionStall.Sighting(now, logEnd, committed, committed + uncommitted, handedOut), BEAT);
+        return stall.isStalled(
+                new DecisionStall.Sighting(now, logEnd, committed, committed + uncommitted, handedOut), BEAT);
     }
 }

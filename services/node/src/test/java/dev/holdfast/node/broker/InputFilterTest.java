@@ -73,7 +73,8 @@ class InputFilterTest {
                         .extracting(SimpleRecord::new)
                         .containsOnly(SMALL);
                 assertThat(records.get(1).sizeInBytes()).isLessThan(1_000);
-                assertThat(refusal(topic, records.get(1))).matches("too large: \\d+ bytes unpacked, the limit is 65536");
+                assertThat(refusal(topic, records.get(1)))
+                        .matches("too large: \\d+ bytes unpacked, the limit is 65536");
                 assertThat(stored.firstBatch().producerId()).isEqualTo(Batches.PRODUCER);
             }
         }
@@ -82,7 +83,8 @@ class InputFilterTest {
     @Test
     void whatIsWithinTheLimitsIsNotTouched() throws IOException {
         for (CompressionType codec : CompressionType.values()) {
-            MemoryRecords sent = Batches.of(codec, 0, List.of(SMALL, record(null, null), record(null, new byte[60_000])));
+            MemoryRecords sent =
+                    Batches.of(codec, 0, List.of(SMALL, record(null, null), record(null, new byte[60_000])));
 
             assertThat(stored(COMMANDS, sent)).isSameAs(sent);
         }
@@ -103,7 +105,8 @@ class InputFilterTest {
 
         assertThat(stored).hasSameSizeAs(many);
         assertThat(stored).filteredOn(record -> record.valueSize() == 60_000).hasSize(17);
-        assertThat(refusal(COMMANDS, stored.getLast())).isEqualTo("too large: its batch has over 1048576 bytes unpacked");
+        assertThat(refusal(COMMANDS, stored.getLast()))
+                .isEqualTo("too large: its batch has over 1048576 bytes unpacked");
     }
 
     @Test
@@ -117,7 +120,8 @@ class InputFilterTest {
 
     @Test
     void veryManyEmptyHeadersAreTooLargeEvenUnpacked() throws IOException {
-        Header[] headers = Collections.nCopies(30_000, new RecordHeader("", null)).toArray(Header[]::new);
+        Header[] headers =
+                Collections.nCopies(30_000, new RecordHeader("", null)).toArray(Header[]::new);
         MemoryRecords sent = Batches.of(CompressionType.NONE, 0, List.of(record(null, null, headers)));
 
         Record stored = Batches.read(stored(COMMANDS, sent)).getFirst();
@@ -159,7 +163,8 @@ class InputFilterTest {
                                 Math.max(1, size / ZEROS.length),
                                 new RecordHeader("ce_x", size > ZEROS.length ? ZEROS : new byte[size]))
                         .toArray(Header[]::new);
-        return record(bulk == 0 ? new byte[size] : little(random), bulk == 1 ? new byte[size] : little(random), headers);
+        return record(
+                bulk == 0 ? new byte[size] : little(random), bulk == 1 ? new byte[size] : little(random), headers);
     }
 
     private static byte[] little(Random random) {

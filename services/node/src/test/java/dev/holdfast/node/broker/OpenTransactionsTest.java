@@ -43,7 +43,8 @@ class OpenTransactionsTest {
 
     @Test
     void aTransactionIsAbandonedWhenItsProcessHasLeftOrAnotherHasTheTask() {
-        assertThat(OpenTransactions.isAbandoned(OURS, group(member("p2", false)))).isTrue();
+        assertThat(OpenTransactions.isAbandoned(OURS, group(member("p2", false))))
+                .isTrue();
         assertThat(OpenTransactions.isAbandoned(OURS, group(member("p1", false), member("p2", true))))
                 .isTrue();
     }
@@ -69,6 +70,7 @@ class OpenTransactionsTest {
                 .setMemberId(process)
                 .setProcessId(process)
                 .setMemberEpoch(5)
-                .setAssignment(decides ? new Assignment().setActiveTasks(task) : new Assignment().setStandbyTasks(task));
+                .setAssignment(
+                        decides ? new Assignment().setActiveTasks(task) : new Assignment().setStandbyTasks(task));
     }
 }

@@ -52,7 +52,8 @@ class ResentAssignmentsTest {
         assertThat(answer(unknown, List.of(), TASK).errorCode()).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
     }
 
-    private StreamsGroupHeartbeatResponseData answer(DescribedGroup group, List<TaskIds> active, List<TaskIds> standby) {
+    private StreamsGroupHeartbeatResponseData answer(
+            DescribedGroup group, List<TaskIds> active, List<TaskIds> standby) {
         GroupCoordinator kafka = (GroupCoordinator) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {GroupCoordinator.class},

@@ -70,8 +70,10 @@ class SilentMembersTest {
         Member standby = OpenTransactionsTest.member("b", false);
         Member deciding = OpenTransactionsTest.member("c", true);
 
-        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(behind, standby, deciding))).containsExactly(deciding);
-        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(behind, standby))).containsExactly(behind);
+        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(behind, standby, deciding)))
+                .containsExactly(deciding);
+        assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(behind, standby)))
+                .containsExactly(behind);
         assertThat(SilentMembers.inTheWay(OpenTransactionsTest.group(standby))).isEmpty();
     }
 

@@ -25,8 +25,8 @@ class StoredInputsTest {
 
     @Test
     void onlyWhatNoReleaseCouldJournalIsShortenedAndOffsetsStay() throws IOException {
-        for (CompressionType codec : List.of(
-                CompressionType.GZIP, CompressionType.SNAPPY, CompressionType.LZ4, CompressionType.ZSTD)) {
+        for (CompressionType codec :
+                List.of(CompressionType.GZIP, CompressionType.SNAPPY, CompressionType.LZ4, CompressionType.ZSTD)) {
             Path segment = segment(codec, 10, 2_000_000, 100_000, 1_100_000, 10);
 
             StoredInputs.shorten(logs);

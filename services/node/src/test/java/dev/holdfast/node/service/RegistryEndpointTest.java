@@ -57,7 +57,11 @@ class RegistryEndpointTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json", "application/json"})
+            strings = {
+                "application/vnd.schemaregistry.v1+json",
+                "application/vnd.schemaregistry+json",
+                "application/json"
+            })
     void itAnswersInTheTypeThatIsAskedFor(String type) throws Exception {
         HttpResponse<String> subjects = send(to("/subjects").header("Accept", type));
         HttpResponse<String> lookUp = send(to("/subjects/guest.specs-value")
@@ -73,7 +77,8 @@ class RegistryEndpointTest {
     void aClientThatNamesNoTypeGetsConfluentsAndWritesAreRefused() throws Exception {
         assertThat(send(to("/subjects").header("Accept", "*/*")).headers().firstValue("Content-Type"))
                 .contains("application/vnd.schemaregistry.v1+json");
-        assertThat(send(to("/subjects/x/versions").POST(BodyPublishers.noBody())).statusCode())
+        assertThat(send(to("/subjects/x/versions").POST(BodyPublishers.noBody()))
+                        .statusCode())
                 .isEqualTo(405);
     }
 

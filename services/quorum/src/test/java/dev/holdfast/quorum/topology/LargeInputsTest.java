@@ -57,12 +57,19 @@ class LargeInputsTest {
             cluster.send(TopicCatalogue.OPERATOR_COMMANDS, "none", next);
 
             assertThat(cluster.last(CommandAnswered.class).commandId()).isEqualTo(next.id());
-            for (Topic topic : TopicCatalogue.ALL.stream().filter(not(TopicCatalogue.INPUTS::contains)).toList()) {
-                assertThat(cluster.written(topic).stream().mapToLong(LargeInputsTest::size).max().orElse(0))
+            for (Topic topic : TopicCatalogue.ALL.stream()
+                    .filter(not(TopicCatalogue.INPUTS::contains))
+                    .toList()) {
+                assertThat(cluster.written(topic).stream()
+                                .mapToLong(LargeInputsTest::size)
+                                .max()
+                                .orElse(0))
                         .as("the largest record on %s", topic)
                         .isLessThan(topic.maxMessageBytes());
             }
-            assertThat(new Replay(cluster.codecs()).run(cluster.journalValues().iterator()).isSound())
+            assertThat(new Replay(cluster.codecs())
+                            .run(cluster.journalValues().iterator())
+                            .isSound())
                     .isTrue();
         }
     }
@@ -77,22 +84,27 @@ class LargeInputsTest {
                 RecordHeaders headers = new RecordHeaders();
                 headers.add("ce_subject", bulk == 2 ? large : little());
 
-                cluster.pipe(topic, new TestRecord<>(bulk == 0 ? large : little(), bulk == 1 ? large : little(), headers));
+                cluster.pipe(
+                        topic, new TestRecord<>(bulk == 0 ? large : little(), bulk == 1 ? large : little(), headers));
 
                 assertThat(letters()).hasSize(++sent);
             }
         }
         // The journal keeps no headers of the heartbeat log.
-        assertThat(letters()).filteredOn(letter -> letter.reason().startsWith("too large: ")).hasSize(sent - 1);
+        assertThat(letters())
+                .filteredOn(letter -> letter.reason().startsWith("too large: "))
+                .hasSize(sent - 1);
     }
 
     @Test
     void aDateThatTheJournalCannotHoldIsLeftOut() {
         OperatorCommand command = command();
-        ProducerRecord<byte[], byte[]> record = cluster.encoder.record(TopicCatalogue.OPERATOR_COMMANDS, "none", command);
+        ProducerRecord<byte[], byte[]> record =
+                cluster.encoder.record(TopicCatalogue.OPERATOR_COMMANDS, "none", command);
         record.headers().remove("ce_time").add("ce_time", Instant.MAX.toString().getBytes(UTF_8));
 
-        cluster.pipe(TopicCatalogue.OPERATOR_COMMANDS, new TestRecord<>(record.key(), record.value(), record.headers()));
+        cluster.pipe(
+                TopicCatalogue.OPERATOR_COMMANDS, new TestRecord<>(record.key(), record.value(), record.headers()));
 
         assertThat(cluster.last(CommandAnswered.class).commandId()).isEqualTo(command.id());
     }
@@ -123,14 +135,17 @@ class LargeInputsTest {
             Schema schema = schemas.current(topic);
             List<Place> places = new ArrayList<>();
             IndexedRecord value = new GenericDatumReader<IndexedRecord>(schema)
-                    .read(null, DecoderFactory.get().binaryDecoder(real.value(), HEAD, real.value().length - HEAD, null));
+                    .read(
+                            null,
+                            DecoderFactory.get().binaryDecoder(real.value(), HEAD, real.value().length - HEAD, null));
             collect(value, places);
             for (Place place : places) {
                 Object before = place.record().get(place.field());
                 place.record().put(place.field(), filled(before));
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 out.write(real.value(), 0, HEAD);
-                new GenericDatumWriter<IndexedRecord>(schema).write(value, EncoderFactory.get().directBinaryEncoder(out, null));
+                new GenericDatumWriter<IndexedRecord>(schema)
+                        .write(value, EncoderFactory.get().directBinaryEncoder(out, null));
                 place.record().put(place.field(), before);
 
                 cluster.sendRaw(topic, real.key(), out.toByteArray());
@@ -167,9 +182,11 @@ class LargeInputsTest {
     /** An empty list or map can be filled only with text. */
     private static boolean holdsText(Schema schema, Object value) {
         return switch (value) {
-            case List<?> list when list.isEmpty() ->
+            case List<?> list
+            when list.isEmpty() ->
                 schema.getType() == Schema.Type.ARRAY && schema.getElementType().getType() == Schema.Type.STRING;
-            case Map<?, ?> map when map.isEmpty() ->
+            case Map<?, ?> map
+            when map.isEmpty() ->
                 schema.getType() == Schema.Type.MAP && schema.getValueType().getType() == Schema.Type.STRING;
             default -> true;
         };
@@ -178,13 +195,16 @@ class LargeInputsTest {
     private static Object filled(Object value) {
         return switch (value) {
             case CharSequence _ -> "x".repeat(60_000);
-            case List<?> list -> list.isEmpty() || list.getFirst() instanceof CharSequence
-                    ? Collections.nCopies(12_000, "")
-                    : Collections.nCopies(500, list.getFirst());
+            case List<?> list ->
+                list.isEmpty() || list.getFirst() instanceof CharSequence
+                        ? Collections.nCopies(12_000, "")
+                        : Collections.nCopies(500, list.getFirst());
             case Map<?, ?> map -> {
                 Map<String, Object> many = new HashMap<>();
                 for (int i = 0; i < (map.isEmpty() ? 2_000 : 1_500); i++) {
-                    many.put(String.valueOf(i), map.isEmpty() ? "" : map.values().iterator().next());
+                    many.put(
+                            String.valueOf(i),
+                            map.isEmpty() ? "" : map.values().iterator().next());
                 }
                 yield many;
             }
@@ -219,7 +239,8 @@ class LargeInputsTest {
     }
 
     private static long size(TestRecord<byte[], byte[]> record) {
-        long size = (record.key() == null ? 0 : record.key().length) + (record.value() == null ? 0 : record.value().length);
+        long size =
+                (record.key() == null ? 0 : record.key().length) + (record.value() == null ? 0 : record.value().length);
         for (Header header : record.headers()) {
             size += header.key().length() + header.value().length;
         }

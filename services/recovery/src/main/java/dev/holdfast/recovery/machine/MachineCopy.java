@@ -47,6 +47,7 @@ public final class MachineCopy {
         Files.createDirectories(sockets.folder());
         QemuCommand.Here here =
                 new QemuCommand.Here(qemu.path(), qemu.type(machine.type()), volume, address, sockets, firmware, taps);
-        return new QemuCommand(spec.storageName(), machine, here, Discs.missing(machine, volume, List.of())).arguments();
+        return new QemuCommand(spec.storageName(), machine, here, Discs.missing(machine, volume, List.of()))
+                .arguments();
     }
 }

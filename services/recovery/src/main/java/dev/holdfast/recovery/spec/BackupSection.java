@@ -60,7 +60,10 @@ final class BackupSection {
             return at(fields) == null ? null : ZoneId.systemDefault().getId();
         }
         if (BackupCalendar.zoneOf(zone).isEmpty()) {
-            fields.refuse("zone", zone, "must be a time zone, such as Europe/Berlin or UTC; 'timedatectl list-timezones' lists them");
+            fields.refuse(
+                    "zone",
+                    zone,
+                    "must be a time zone, such as Europe/Berlin or UTC; 'timedatectl list-timezones' lists them");
             return null;
         }
         return zone;

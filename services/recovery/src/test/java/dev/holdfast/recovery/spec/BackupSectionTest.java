@@ -57,7 +57,12 @@ class BackupSectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{to: vault}", "{to: vault, at: '02:30', zone: '+02:00', every: 6h}", "{to: '007', every: 90s, prove: none, keep: {daily: 0d, weekly: 25h}}"})
+    @ValueSource(
+            strings = {
+                "{to: vault}",
+                "{to: vault, at: '02:30', zone: '+02:00', every: 6h}",
+                "{to: '007', every: 90s, prove: none, keep: {daily: 0d, weekly: 25h}}"
+            })
     void whatIsWrittenIsReadAgain(String backup) {
         GuestSpec spec = accepted("backup: " + backup);
 

@@ -105,7 +105,12 @@ public final class BackupLedger {
      * @param repository the storage name of the guest that it was made of
      */
     public record Entry(
-            String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs, String repository) {
+            String guest,
+            long decision,
+            Backup backup,
+            boolean requested,
+            List<Filed<Proof>> proofs,
+            String repository) {
 
         /** Of a guest whose repository has its name. */
         public Entry(String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs) {
@@ -179,7 +184,9 @@ public final class BackupLedger {
     }
 
     private void fill(ClusterAccess access) {
-        new StateReader(access).read().ifPresent(present -> following(present.state().storage().names()));
+        new StateReader(access)
+                .read()
+                .ifPresent(present -> following(present.state().storage().names()));
         Set<String> renamed = aliases.all().stream()
                 .flatMap(alias -> Stream.of(alias.guest(), alias.storedAs()))
                 .collect(Collectors.toSet());

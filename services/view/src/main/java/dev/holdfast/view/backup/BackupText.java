@@ -20,8 +20,7 @@ import java.util.function.BinaryOperator;
 /** Backups and proofs for people. Free text is masked and has no control characters. */
 public final class BackupText {
 
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm VV", Locale.ROOT);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm VV", Locale.ROOT);
 
     private BackupText() {}
 

@@ -49,8 +49,7 @@ public record Cost(
 
     /** What would end, a sentence each. */
     public List<String> losses() {
-        return Stream.concat(
-                        losesQuorum ? Stream.of(votes) : Stream.empty(), sentences(ends, "would end", "would end"))
+        return Stream.concat(losesQuorum ? Stream.of(votes) : Stream.empty(), sentences(ends, "would end", "would end"))
                 .toList();
     }
 
@@ -84,8 +83,7 @@ public record Cost(
         for (Item item : items) {
             String reason = ": " + item.reason();
             boolean fits = byReason.size() < REASONS_NAMED || byReason.containsKey(reason);
-            byReason.computeIfAbsent(fits ? reason : "", _ -> new ArrayList<>())
-                    .add(item.guest());
+            byReason.computeIfAbsent(fits ? reason : "", _ -> new ArrayList<>()).add(item.guest());
         }
         return byReason.entrySet().stream()
                 .map(group -> (group.getValue().size() == 1

@@ -136,9 +136,7 @@ public final class Costs {
 
     private Set<String> away(ClusterState state) {
         Set<String> away = new HashSet<>(facts.silent());
-        state.nodes().values().stream()
-                .filter(node -> node.closed() != null)
-                .forEach(node -> away.add(node.name()));
+        state.nodes().values().stream().filter(node -> node.closed() != null).forEach(node -> away.add(node.name()));
         return away;
     }
 

@@ -108,13 +108,16 @@ class BackupLinesTest {
     void theNextBackupIsShownByItsIntervalOrInItsOwnZone() {
         Duration made = Duration.ofHours(-4);
         BackupTimes times = new BackupTimes(
-                made, Map.of(), made, made, made, null, null, null, 0, null, null, List.of(), null, null, null, null, null, null);
+                made, Map.of(), made, made, made, null, null, null, 0, null, null, List.of(), null, null, null, null,
+                null, null);
         Backups backups = new Backups(null, null, null, null, false, THREE, null, null, null, null, times);
         Instant noon = Instant.parse("2026-01-10T12:00:00Z");
         BackupPolicy nightly = new BackupPolicy("vault", DAILY.every(), DAILY.keep(), null, "02:30", "Europe/Berlin");
 
-        assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ZERO, Secrets.NONE).next()).isEqualTo("2026-01-11 08:00 UTC");
-        assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ofDays(1), Secrets.NONE).next()).isEqualTo("due now");
+        assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ZERO, Secrets.NONE).next())
+                .isEqualTo("2026-01-11 08:00 UTC");
+        assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ofDays(1), Secrets.NONE).next())
+                .isEqualTo("due now");
         GuestBackups atNight = new GuestBackups("db", nightly, backups, noon, Duration.ZERO, Secrets.NONE);
         assertThat(atNight.next()).isEqualTo("2026-01-11 02:30 Europe/Berlin");
         assertThat(Json.line(atNight.fields())).contains("\"nextAt\":\"2026-01-11T01:30:00");

@@ -21,7 +21,8 @@ class RenamedBackupsTest {
 
     @Test
     void eachGuestHasItsOwnBackupsAndThinningFindsThemInTheirRepositories() throws IOException {
-        Aliases aliases = new Aliases(List.of(new Alias("shop", "db", 102, null), new Alias("db", "db.104", 104, null)));
+        Aliases aliases =
+                new Aliases(List.of(new Alias("shop", "db", 102, null), new Alias("db", "db.104", 104, null)));
         BackupLedger ledger = new Samples()
                 .made("db", 0)
                 .add(1, new StorageEvent.GuestRenamed("shop", "db", "db"))

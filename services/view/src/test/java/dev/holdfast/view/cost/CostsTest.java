@@ -30,10 +30,7 @@ class CostsTest {
 
     /** "cluster": the decision maker refuses it by its own rules. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         # act           | all well    | b is off     | old replica on b | b is full
         stop a          | -           | refused      | -                | unprotected
         stop c          | -           | refused      | unprotected      | unprotected
@@ -82,7 +79,9 @@ class CostsTest {
     @ParameterizedTest
     @CsvSource({"stop c", "fence-test c", "fence-off c", "watchdog-test c", "address c", "revoke c"})
     void aNodeThatIsBeingShutDownIsNoVote(String act) {
-        CostFacts facts = Situation.well().then(new Action.Ask(shutdown("b", ShutdownPolicy.MIGRATE)), 5).facts();
+        CostFacts facts = Situation.well()
+                .then(new Action.Ask(shutdown("b", ShutdownPolicy.MIGRATE)), 5)
+                .facts();
 
         assertThat(answer(Costs.of(facts, plan(act)))).isEqualTo("refused");
         assertThat(answer(Costs.of(facts, plan(act).forced()))).isEqualTo("ends");
@@ -166,7 +165,8 @@ class CostsTest {
         ClusterState moving =
                 DryRun.of(B_FULL.state(), new BeginMaintenance("a")).after();
 
-        assertThat(answer(Costs.of(CostFacts.of(moving), plan("maintenance c")))).isEqualTo("refused");
+        assertThat(answer(Costs.of(CostFacts.of(moving), plan("maintenance c"))))
+                .isEqualTo("refused");
     }
 
     @Test
@@ -175,7 +175,8 @@ class CostsTest {
         ClusterState stopping =
                 DryRun.of(facts.state(), shutdown("a", ShutdownPolicy.FAILOVER)).after();
 
-        assertThat(answer(Costs.of(CostFacts.of(stopping), plan("maintenance c")))).isEqualTo("-");
+        assertThat(answer(Costs.of(CostFacts.of(stopping), plan("maintenance c"))))
+                .isEqualTo("-");
     }
 
     @Test

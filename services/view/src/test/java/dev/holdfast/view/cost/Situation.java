@@ -52,7 +52,9 @@ final class Situation {
                     public void committed(long nanos, List<Input> inputs) {
                         for (Input input : inputs) {
                             if (input.body() instanceof Heartbeat beat) {
-                                beats.put(beat.node(), new LastBeats.Beat(beat, input.at().offset()));
+                                beats.put(
+                                        beat.node(),
+                                        new LastBeats.Beat(beat, input.at().offset()));
                             }
                         }
                     }
