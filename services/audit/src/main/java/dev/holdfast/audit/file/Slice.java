@@ -94,8 +94,10 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
         String key = new String(input.key(), StandardCharsets.UTF_8);
         if (topic.equals(TopicCatalogue.NODE_HEARTBEATS.name())) {
             nodes.add(key);
-        } else if (topic.equals(TopicCatalogue.GUEST_SPECS.name()) || topic.equals(TopicCatalogue.GUEST_REPORTS.name())
-                || topic.equals(TopicCatalogue.REPLICA_REPORTS.name())) {
+        } else if (topic.equals(TopicCatalogue.GUEST_SPECS.name()) || topic.equals(TopicCatalogue.REPLICA_REPORTS.name())
+                // A node reports its readiness under its own name.
+                || topic.equals(TopicCatalogue.GUEST_REPORTS.name()) && !input.says().startsWith(key + " lacks nothing")
+                        && !input.says().startsWith(key + " cannot start [")) {
             guests.add(key);
         }
     }

@@ -205,15 +205,19 @@ final class Starts {
 
     /**
      * The node takes the last snapshot under the newest epoch it was told to start, be it that nothing ran under it: an
-     * order under an older one could come from before that start.
+     * order under an older one could come from before that start. An earlier incarnation may have taken a snapshot under such an
+     * epoch, and the next one must not be numbered below it. Older releases did not count those.
      */
     static long newestEpochOn(NodeState writer, GuestState guest) {
+        boolean ofAllIncarnations = writer.readiness() != null;
+        Snapshot last = guest.finalSnapshot();
+        long taken = ofAllIncarnations && last != null && last.owner().equals(writer.name()) ? last.epoch() : 0;
         return guest.discharged().stream()
                 .map(Discharged::runner)
                 .filter(runner -> runner.node().equals(writer.name())
-                        && runner.incarnation().equals(writer.incarnation()))
+                        && (ofAllIncarnations || runner.incarnation().equals(writer.incarnation())))
                 .mapToLong(Runner::epoch)
-                .reduce(guest.lastWriter().epoch(), Math::max);
+                .reduce(Math.max(taken, guest.lastWriter().epoch()), Math::max);
     }
 
     private static boolean promote(Turn turn, GuestState guest) {

@@ -142,6 +142,20 @@ class ReadinessRulesTest {
                 .contains("if a fails, db cannot start: b has no bridge br1, c has no user db");
     }
 
+    @Test
+    void aLastSnapshotIsNeverNumberedBelowOneThatAnEarlierIncarnationTook() {
+        cluster.orders.crashes("db");
+        while (cluster.db().supervised().passedOver().isEmpty()) {
+            NodeReports.passes(cluster, 1, "a");
+        }
+        long refused = cluster.last(GuestEvent.StartGuest.class).epoch();
+
+        cluster.restart("a");
+        NodeReports.passes(cluster, 5, "a");
+
+        assertThat(cluster.last(GuestEvent.ReplicateFinal.class).epoch()).isEqualTo(refused);
+    }
+
     private List<String> starts() {
         return cluster.events(GuestEvent.StartGuest.class).stream()
                 .map(GuestEvent.StartGuest::node)

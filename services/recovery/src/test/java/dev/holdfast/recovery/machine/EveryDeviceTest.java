@@ -24,6 +24,7 @@ import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.qemu.MachineSockets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ class EveryDeviceTest {
                 "QEMU is not installed; infra/ci/prepare installs it (apt-get install qemu-system-x86)");
         Assumptions.assumeTrue(Files.exists(Path.of("/usr/share/OVMF")), "OVMF is not installed; infra/ci/prepare installs it");
         Path volume = Files.createDirectories(node.resolve("volumes/office/live"));
+        // The account of the machine has to reach its disc.
+        Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path disc = Files.write(node.resolve("a,disc.iso"), new byte[2048]);
         List<MachineDisk> disks = List.of(
                 new MachineDisk("system.raw", Bus.SATA, Kind.DISK, 1L << 20),

@@ -144,7 +144,7 @@ class GuestSpecFileTest {
                 "guest.yaml:3: prot is not a known field. Did you mean port? Known fields: name, command, environment,"
                         + " volume, address, interface, user, group, memory, cpus, machine, port, probe, restart,"
                         + " replication, maxDataLoss, requestedState,"
-                        + " nodes, stopGrace, drill, backup",
+                        + " nodes, stopGrace, drill, backup, storedAs",
                 "guest.yaml:4: port 'many' must be a whole number",
                 "guest.yaml:5: probe.query must be given",
                 "guest.yaml:7: probe.url 'hsqldb:hsql' must begin with 'jdbc:'",
