@@ -210,6 +210,10 @@ final class PowerCuts {
     /** In rounds, so that a stall of the log counts as nothing; and in time, as heartbeats with news come sooner than others. */
     private static boolean isSilentFor(ClusterState state, NodeState node, Duration patience) {
         ClusterSettings settings = state.settings();
+        if (Rules.areCurrent(state) && node.settingsVersion() != settings.version()) {
+            // The rounds before the change may have been shorter than a beat is now.
+            return false;
+        }
         long rounds = Math.max(
                 settings.suspectRounds(),
                 Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));

@@ -9,10 +9,12 @@ import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.FencingWithdrawn;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.Power;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.Liveness;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rules F1, F2, F4 and F5: orders to cut the power of a silent node, and their answers. */
@@ -103,6 +105,22 @@ class FencingRuleTest {
 
         assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
         assertThat(cluster.events(FenceNode.class)).isEmpty();
+    }
+
+    @Test
+    void f2RoundsFromBeforeAChangeOfTheSettingsCutNothingAndTheSilenceFences() {
+        NodeReports.ready(cluster);
+        new Devices(cluster, Duration.ofSeconds(4), Devices.POWER_ON_AFTER).withOwnBmc("a");
+        cluster.crashUntilSuspect("a");
+        ClusterSettings before = cluster.state().settings();
+        ClusterSettings next = before.nextWithFencing(before.fencing(), "test", "test");
+        cluster.read("cluster.settings", "cluster", next);
+        List.of("b", "c").forEach(node -> cluster.machine(node).takesOn(next));
+        cluster.beatsFor(Duration.ofSeconds(12));
+
+        assertThat(cluster.state().settings()).isEqualTo(next);
+        assertThat(cluster.events(FenceNode.class)).isEmpty();
+        assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.FENCED);
     }
 
     @Test
