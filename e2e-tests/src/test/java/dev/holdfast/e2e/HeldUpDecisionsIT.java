@@ -32,6 +32,10 @@ import org.junit.jupiter.api.Test;
 class HeldUpDecisionsIT {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+    /** A thread may hang in its commit, 1.5 s after the one before. That costs the wait for its transaction more. */
+    private static final Duration LONGEST_HANG = Duration.ofMillis(7_500);
+
     private static final Duration LONG = Duration.ofSeconds(90);
     private static final String DEBUGGER = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0";
 
@@ -105,7 +109,7 @@ class HeldUpDecisionsIT {
         try (DecisionPauses decisions = new DecisionPauses(cluster.access())) {
             Producer<byte[], byte[]> lost = leaveOpen("holdfast-quorum-lost-1", TopicCatalogue.AUDIT_JOURNAL.name());
             try {
-                expectDecisions(decisions, "a lost transaction");
+                expectDecisions(decisions, "a lost transaction", LONGEST_PAUSE);
             } finally {
                 lost.close(Duration.ZERO);
             }
@@ -128,7 +132,7 @@ class HeldUpDecisionsIT {
                     .orElseThrow()
                     .suspend();
 
-            expectDecisions(decisions, "a thread that hangs");
+            expectDecisions(decisions, "a thread that hangs", LONGEST_HANG);
             cluster.await(
                     node + " stands by",
                     LONG,
@@ -138,11 +142,12 @@ class HeldUpDecisionsIT {
         }
     }
 
-    private static void expectDecisions(DecisionPauses decisions, String cause) throws InterruptedException {
-        Thread.sleep(LONGEST_PAUSE.plusSeconds(2));
+    private static void expectDecisions(DecisionPauses decisions, String cause, Duration limit)
+            throws InterruptedException {
+        Thread.sleep(limit.plusSeconds(2));
         Duration pause = decisions.take();
         System.out.printf("%s: decisions paused for %d ms%n", cause, pause.toMillis());
-        assertThat(pause).isBetween(Duration.ofMillis(1), LONGEST_PAUSE);
+        assertThat(pause).isBetween(Duration.ofMillis(1), limit);
         expectAnAnswer();
     }
 
