@@ -14,28 +14,15 @@ final class FrozenSchemas {
     /** One line per schema: subject, version, id; versions of a subject in ascending order. */
     static final String INDEX = "index.txt";
 
-    private FrozenSchemas() {}
+    private static final List<String> LINES = SchemaFiles.resource("frozen/" + INDEX).orElse("").lines().toList();
 
-    /**
-     * Released versions of the subject, oldest first. A version that is still current is not read: the current schema
-     * is the same, perhaps in better words.
-     *
-     * @throws IllegalArgumentException if one is missing or was changed
-     */
-    static List<PublishedSchema> of(String subject, Schema current) {
-        int currentId = SchemaId.of(current);
-        return entries(subject)
-                .map(entry -> entry.id() == currentId
-                        ? new PublishedSchema(subject, entry.version(), currentId, current, true)
-                        : read(entry))
-                .toList();
-    }
+    private FrozenSchemas() {}
 
     /** A line of the index. */
     record Entry(String subject, int version, int id) {}
 
     static Stream<Entry> entries(String subject) {
-        return SchemaFiles.resource("frozen/" + INDEX).orElse("").lines()
+        return LINES.stream()
                 .map(line -> line.split(" "))
                 .filter(words -> words[0].equals(subject))
                 .map(words -> new Entry(words[0], Integer.parseInt(words[1]), Integer.parseInt(words[2])));
@@ -46,7 +33,8 @@ final class FrozenSchemas {
         return subject + "/" + version + ".avsc";
     }
 
-    static PublishedSchema read(Entry entry) {
+    /** @throws IllegalArgumentException if it is missing or was changed */
+    static Schema read(Entry entry) {
         String path = "frozen/" + path(entry.subject(), entry.version());
         String text = SchemaFiles.resource(path)
                 .orElseThrow(() -> new IllegalArgumentException("released schema " + path + " is missing"));
@@ -56,6 +44,6 @@ final class FrozenSchemas {
             throw new IllegalArgumentException(
                     "released schema " + path + " was changed: its id is " + id + ", was " + entry.id());
         }
-        return new PublishedSchema(entry.subject(), entry.version(), id, schema, true);
+        return schema;
     }
 }

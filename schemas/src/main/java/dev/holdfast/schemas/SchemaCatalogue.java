@@ -7,34 +7,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.Schema;
 
 /**
  * Every value schema this build knows: the current one of each topic, and the frozen copies of all released ones,
- * which are needed to read what older releases wrote. Immutable; reading it takes a moment, so make one and share it.
+ * which are needed to read what older releases wrote. Each is parsed when it is first asked for.
  */
 public final class SchemaCatalogue {
 
     private static SchemaCatalogue loaded;
 
-    private final Map<String, Schema> current = new HashMap<>();
-    private final Map<String, List<PublishedSchema>> versions = new LinkedHashMap<>();
-    private final Map<Integer, PublishedSchema> byId = new HashMap<>();
+    private final SchemaFiles files = new SchemaFiles();
+    private final Map<String, Topic> topics = new LinkedHashMap<>();
+    private final Map<String, List<PublishedSchema>> released = new HashMap<>();
+    private final Map<String, Current> current = new ConcurrentHashMap<>();
+    private final Map<Integer, PublishedSchema> byId = new ConcurrentHashMap<>();
+
+    /** @param versions the released ones, and this one after them if it is not the last of those */
+    private record Current(Schema schema, int id, List<PublishedSchema> versions) {}
 
     private SchemaCatalogue() {
-        SchemaFiles files = new SchemaFiles();
         for (Topic topic : TopicCatalogue.ALL) {
-            current.put(topic.subject(), ValueSchema.of(topic, files));
-            versions.put(topic.subject(), versionsOf(topic.subject()));
+            topics.put(topic.subject(), topic);
+            released.put(topic.subject(), FrozenSchemas.entries(topic.subject())
+                    .map(entry -> new PublishedSchema(entry.subject(), entry.version(), entry.id(), () -> read(entry), true))
+                    .toList());
         }
-        versions.values().forEach(ofSubject -> ofSubject.forEach(this::index));
+        released.values().forEach(ofSubject -> ofSubject.forEach(this::index));
     }
 
     /**
-     * Reads all schemas of the build, once in a process.
+     * The one catalogue of this process.
      *
-     * @throws IllegalArgumentException if a schema cannot be parsed, a frozen one was changed, or two different ones
-     *     share an id
+     * @throws IllegalArgumentException if two released schemas share an id
      */
     public static synchronized SchemaCatalogue load() {
         if (loaded == null) {
@@ -45,36 +51,55 @@ public final class SchemaCatalogue {
 
     /** The schema with which values of the topic are written and as which they are read. */
     public Schema current(Topic topic) {
-        return current.get(topic.subject());
+        return currentOf(topic.subject()).schema();
     }
 
     /** The current schema of the topic as it is published. */
     public PublishedSchema published(Topic topic) {
-        return versions.get(topic.subject()).getLast();
+        return versions(topic.subject()).getLast();
     }
 
     /** The schema of that id; empty if no release up to this one wrote it. */
     public Optional<PublishedSchema> byId(int id) {
+        if (id >= SchemaId.SMALLEST && !byId.containsKey(id)) {
+            // It may be one that is not released yet.
+            topics.keySet().forEach(this::currentOf);
+        }
         return Optional.ofNullable(byId.get(id));
     }
 
     /** Names of all subjects, in the catalogue's order. */
     public Set<String> subjects() {
-        return versions.keySet();
+        return topics.keySet();
     }
 
     /** All versions of a subject, oldest first; empty if there is no such subject. */
     public List<PublishedSchema> versions(String subject) {
-        return versions.getOrDefault(subject, List.of());
+        return topics.containsKey(subject) ? currentOf(subject).versions() : List.of();
     }
 
-    private List<PublishedSchema> versionsOf(String subject) {
-        Schema now = current.get(subject);
-        List<PublishedSchema> found = new ArrayList<>(FrozenSchemas.of(subject, now));
-        if (found.isEmpty() || found.getLast().id() != SchemaId.of(now)) {
-            found.add(new PublishedSchema(subject, found.size() + 1, SchemaId.of(now), now, false));
-        }
-        return List.copyOf(found);
+    /** A version that is still current is not read: the current schema is the same, perhaps in better words. */
+    private Schema read(FrozenSchemas.Entry entry) {
+        Current now = currentOf(entry.subject());
+        return now.id() == entry.id() ? now.schema() : FrozenSchemas.read(entry);
+    }
+
+    private Current currentOf(String subject) {
+        Current known = current.get(subject);
+        return known != null ? known : parse(subject);
+    }
+
+    private synchronized Current parse(String subject) {
+        return current.computeIfAbsent(subject, _ -> {
+            Schema schema = ValueSchema.of(topics.get(subject), files);
+            int id = SchemaId.of(schema);
+            List<PublishedSchema> versions = new ArrayList<>(released.get(subject));
+            if (versions.isEmpty() || versions.getLast().id() != id) {
+                versions.add(new PublishedSchema(subject, versions.size() + 1, id, () -> schema, false));
+                index(versions.getLast());
+            }
+            return new Current(schema, id, List.copyOf(versions));
+        });
     }
 
     private void index(PublishedSchema schema) {

@@ -34,7 +34,7 @@ class ReleasedSchemasTest {
     @Test
     void aReleasedSchemaIsNeverChanged() {
         assertThat(catalogue.subjects().stream().flatMap(FrozenSchemas::entries)).isNotEmpty().allSatisfy(entry ->
-                assertThat(FrozenSchemas.read(entry).id()).isEqualTo(entry.id()));
+                assertThat(SchemaId.of(FrozenSchemas.read(entry))).isEqualTo(entry.id()));
     }
 
     @Test
@@ -98,7 +98,8 @@ class ReleasedSchemasTest {
         boolean anew = System.getProperty("freeze").equals("anew");
         List<String> index = new ArrayList<>();
         for (Topic topic : TopicCatalogue.ALL) {
-            List<PublishedSchema> kept = new ArrayList<>(FrozenSchemas.of(topic.subject(), catalogue.current(topic)));
+            List<PublishedSchema> kept = new ArrayList<>(catalogue.versions(topic.subject()));
+            kept.removeIf(schema -> !schema.released());
             if (anew && !kept.isEmpty()) {
                 kept.removeLast();
             }

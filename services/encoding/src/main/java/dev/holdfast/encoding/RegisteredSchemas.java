@@ -58,9 +58,7 @@ public record RegisteredSchemas(long version, String registryUrl, List<Registere
      */
     public Optional<String> ambiguity(SchemaCatalogue catalogue) {
         Map<Integer, String> derived = new HashMap<>();
-        catalogue.subjects().stream()
-                .flatMap(subject -> catalogue.versions(subject).stream())
-                .forEach(schema -> derived.put(schema.id(), name(schema)));
+        schemas.forEach(one -> catalogue.byId(one.id()).ifPresent(schema -> derived.put(schema.id(), name(schema))));
         Set<Integer> seen = new HashSet<>();
         for (RegisteredSchema one : schemas) {
             if (!seen.add(one.derivedId())) {

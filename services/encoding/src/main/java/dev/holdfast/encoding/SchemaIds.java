@@ -3,6 +3,7 @@ package dev.holdfast.encoding;
 import dev.holdfast.schemas.PublishedSchema;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.Topic;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,11 +157,10 @@ public final class SchemaIds {
         static InForce by(RegisteredSchemas registered, SchemaCatalogue catalogue) {
             Map<Integer, Integer> byDerived = registered.givenByDerived();
             Map<String, PublishedSchema> newest = new HashMap<>();
-            for (String subject : catalogue.subjects()) {
-                catalogue.versions(subject).stream()
-                        .filter(schema -> byDerived.containsKey(schema.id()))
-                        .forEach(schema -> newest.put(subject, schema));
-            }
+            byDerived.keySet().stream()
+                    .flatMap(id -> catalogue.byId(id).stream())
+                    .sorted(Comparator.comparing(PublishedSchema::version))
+                    .forEach(schema -> newest.put(schema.subject(), schema));
             return new InForce(registered.version(), byDerived, Map.copyOf(newest));
         }
     }

@@ -5,7 +5,9 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,8 @@ import org.apache.avro.Schema;
 final class AvroBinder {
 
     private final Collection<Class<?>> known;
+    /** A record that stands in many places is bound once. */
+    private final Map<Schema, Map<Class<?>, Conversion>> records = new IdentityHashMap<>();
 
     /**
      * @param known records that may stand where an interface that is not sealed is declared; those of sealed
@@ -69,6 +73,14 @@ final class AvroBinder {
     }
 
     private Conversion bindRecord(Class<?> type, Schema schema) {
+        Map<Class<?>, Conversion> bound = records.computeIfAbsent(schema, _ -> new HashMap<>());
+        if (!bound.containsKey(type)) {
+            bound.put(type, bindComponents(type, schema));
+        }
+        return bound.get(type);
+    }
+
+    private Conversion bindComponents(Class<?> type, Schema schema) {
         if (!type.isRecord() || schema.getType() != Schema.Type.RECORD || !isNamed(schema, type)) {
             throw BindingException.of("", type.getName() + " does not go with the schema " + schema.getFullName());
         }
@@ -108,7 +120,7 @@ final class AvroBinder {
             throw BindingException.of("", "a " + component.getType() + " cannot be null, in the schema it can");
         }
         Conversion conversion = bind(component.getGenericType(), field.schema(), unit);
-        return new RecordConversion.Part(RecordConversion.accessorOf(type, component), field, conversion);
+        return new RecordConversion.Part(component, field, conversion);
     }
 
     private Conversion bindUnion(Class<?> type, Schema schema) {
@@ -165,6 +177,9 @@ final class AvroBinder {
 
     private static boolean isNamed(Schema schema, Class<?> type) {
         String simple = type.getSimpleName();
+        if (!schema.getName().endsWith(simple)) {
+            return false;
+        }
         Class<?> enclosing = type.getEnclosingClass();
         return schema.getName().equals(simple)
                 || enclosing != null && schema.getName().equals(enclosing.getSimpleName() + simple);

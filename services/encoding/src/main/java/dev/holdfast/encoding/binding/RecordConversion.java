@@ -14,22 +14,26 @@ import org.apache.avro.generic.IndexedRecord;
 final class RecordConversion implements Conversion {
 
     /** One component: how to read it, and the field it is bound to. */
-    record Part(MethodHandle accessor, Schema.Field field, Conversion conversion) {}
+    record Part(RecordComponent component, Schema.Field field, Conversion conversion) {}
 
     private final Class<?> type;
     private final Schema schema;
-    private final MethodHandle constructor;
     private final List<Part> parts;
     /** In the order of the schema's fields, which is that of the bytes. */
     private final Conversion[] inOrder;
     /** For each field, which argument of the constructor it is. */
     private final int[] arguments;
 
+    /** Made on first use, which takes milliseconds; a process meets few of the records. Two threads may make the same. */
+    private final MethodHandle[] accessors;
+
+    private MethodHandle constructor;
+
     RecordConversion(Class<?> type, Schema schema, List<Part> parts) {
         this.type = type;
         this.schema = schema;
         this.parts = List.copyOf(parts);
-        this.constructor = constructorOf(type);
+        this.accessors = new MethodHandle[parts.size()];
         this.inOrder = new Conversion[parts.size()];
         this.arguments = new int[parts.size()];
         for (int i = 0; i < parts.size(); i++) {
@@ -42,9 +46,15 @@ final class RecordConversion implements Conversion {
     @Override
     public Object toAvro(Object java) {
         GenericData.Record avro = new GenericData.Record(schema);
-        for (Part part : parts) {
+        for (int i = 0; i < accessors.length; i++) {
+            Part part = parts.get(i);
+            MethodHandle accessor = accessors[i];
+            if (accessor == null) {
+                accessor = accessorOf(type, part.component());
+                accessors[i] = accessor;
+            }
             try {
-                avro.put(part.field().pos(), part.conversion().requiredToAvro(read(part.accessor(), java)));
+                avro.put(part.field().pos(), part.conversion().requiredToAvro(read(accessor, java)));
             } catch (BindingException e) {
                 throw e.in(part.field().name());
             }
@@ -77,8 +87,13 @@ final class RecordConversion implements Conversion {
     }
 
     private Object construct(Object[] values, Object avro) {
+        MethodHandle made = constructor;
+        if (made == null) {
+            made = constructorOf(type);
+            constructor = made;
+        }
         try {
-            return constructor.invokeExact(values);
+            return made.invokeExact(values);
         } catch (RuntimeException e) {
             throw BindingException.of(avro, "no " + type.getSimpleName() + ": " + e.getMessage(), e);
         } catch (Throwable e) {
@@ -110,7 +125,7 @@ final class RecordConversion implements Conversion {
         }
     }
 
-    static MethodHandle accessorOf(Class<?> type, RecordComponent component) {
+    private static MethodHandle accessorOf(Class<?> type, RecordComponent component) {
         try {
             return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
                     .unreflect(component.getAccessor())
