@@ -116,7 +116,6 @@ public final class Holdfast implements Runnable, Root {
     /** The whole command line, ready to execute. */
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Holdfast());
-        line.setCommandName(Wording.here(line.getCommandName()));
         List<CommandLine> registered = ServiceLoader.load(TopCommand.class).stream()
                 .map(command -> new CommandLine(command.get()))
                 .toList();
@@ -125,6 +124,20 @@ public final class Holdfast implements Runnable, Root {
         addShort(line, "guests", "guest", "list");
         addShort(line, "accept-loss", "guest", "accept-loss");
         Laboratory.commandsAmong(registered).forEach(line::addSubcommand);
+        return configured(line);
+    }
+
+    /** As much of the command line as these arguments need: building all commands takes longer than most of them run. */
+    public static CommandLine commandLineFor(String... arguments) {
+        return ServiceLoader.load(TopCommand.class).stream()
+                .filter(command -> arguments.length > 0 && command.type().getAnnotation(Command.class).name().equals(arguments[0]))
+                .findFirst()
+                .map(command -> configured(new CommandLine(new Holdfast()).addSubcommand(new CommandLine(command.get()))))
+                .orElseGet(Holdfast::commandLine);
+    }
+
+    private static CommandLine configured(CommandLine line) {
+        line.setCommandName(Wording.here(line.getCommandName()));
         spaceOut(line.getCommandSpec());
         return line.setCaseInsensitiveEnumValuesAllowed(true)
                 .setAbbreviatedOptionsAllowed(false)

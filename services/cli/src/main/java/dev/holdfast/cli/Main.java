@@ -16,7 +16,7 @@ public final class Main {
         }
         // Two clusters' nodes may have the same names, one after the other, in one process.
         Security.setProperty("networkaddress.cache.ttl", "0");
-        int code = Holdfast.commandLine()
+        int code = Holdfast.commandLineFor(args)
                 .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8))
                 .execute(args);
