@@ -318,6 +318,9 @@ final class TestCluster implements AutoCloseable {
 
     /** Has the database moved there, and waits until it answers and every other node has its newest data. */
     void moveTo(String node) {
+        // A host that stood still between two tests has cost the nodes their guards.
+        awaitLive(node);
+        awaitAnswering();
         Operator.Answer answer = ask(new OperatorCommand.Switchover(database, node));
         assertThat(answer.accepted()).as(() -> answer.text() + "; the last events: " + lastEvents()).isTrue();
         await("the database answers on " + node, Duration.ofSeconds(60), () -> runner().filter(node::equals).isPresent());
@@ -381,7 +384,7 @@ final class TestCluster implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--data", machines.data().toString()));
         StringWriter written = new StringWriter();
-        int code = Holdfast.commandLine()
+        int code = Holdfast.commandLineFor(arguments)
                 .setOut(new PrintWriter(written, true))
                 .setErr(new PrintWriter(written, true))
                 .execute(all.toArray(String[]::new));
