@@ -3,6 +3,7 @@ package dev.holdfast.core.decide;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 
@@ -23,6 +24,29 @@ final class MachineHosting {
         long taken = state.load(node).machineBytes() - own;
         String lacking = host.lacks(machine, taken);
         return lacking == null ? null : node + " " + lacking;
+    }
+
+    /**
+     * Whether machines that are stopped for a move, and have no destination yet, may take the memory that this one needs on
+     * the node. It then runs on until they have one.
+     */
+    static boolean mayLoseItsRoom(ClusterState state, GuestState guest, String node) {
+        MachineHost host = state.node(node).host();
+        if (!Rules.areCurrent(state) || guest.spec().machine() == null || host == null) {
+            return false;
+        }
+        long leaving = state.guests().values().stream()
+                .filter(MachineHosting::awaitsDestination)
+                .mapToLong(GuestState::machineBytes)
+                .sum();
+        return leaving > 0 && host.lacks(guest.spec().machine(), state.load(node).machineBytes() + leaving) != null;
+    }
+
+    private static boolean awaitsDestination(GuestState guest) {
+        return guest.move() != null
+                && guest.isWanted()
+                && (guest.phase() instanceof GuestPhase.Stopping
+                        || guest.phase() instanceof GuestPhase.Idle && guest.waiting() == null);
     }
 
     /** What the node lacks, however much memory it has. */

@@ -192,6 +192,9 @@ final class NextStep {
                     guest.name(), false, refusal != null ? refusal : "nothing is decided at present"));
             return true;
         }
+        if (MachineHosting.mayLoseItsRoom(turn.state(), guest, target)) {
+            return false;
+        }
         String cutOff = GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
         return stop(turn, guest, runner, cutOff == null ? move.purpose().to(target) : Move.switchover(target, cutOff));
     }

@@ -7,7 +7,9 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.state.GuestPhase;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,42 @@ class MachineHostingTest {
         assertThat(cluster.events(GuestEvent.StartGuest.class)).extracting(GuestEvent.StartGuest::guest).containsExactly("one");
         assertThat(cluster.last(GuestEvent.GuestWaiting.class).refused()).contains(
                 "a has 16GiB of memory, machines take 12GiB of it, and this one needs 8GiB");
+    }
+
+    @Test
+    void aDrainWithRoomForOneOfTwoMachinesLeavesTheOtherRunning() {
+        drainTwoMachines(1);
+
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).extracting(GuestEvent.StopGuest::guest).containsExactly("one");
+        assertThat(cluster.state().guests().get("two").phase()).isInstanceOf(GuestPhase.Running.class);
+        assertThat(cluster.last(GuestEvent.GuestWaiting.class).reason()).contains("no node can take");
+    }
+
+    @Test
+    void aDrainWithRoomForOneMachineOnEachNodeMovesBoth() {
+        drainTwoMachines(5);
+
+        assertThat(cluster.state().guestsOn("a")).isEmpty();
+        assertThat(cluster.state().guestsOn("b")).hasSize(1);
+        assertThat(cluster.state().guestsOn("c")).hasSize(1);
+    }
+
+    private void drainTwoMachines(int gibibytesOfC) {
+        has("a", ABLE);
+        has("b", new MachineHost("7.2", true, GIB, List.of("br0")));
+        has("c", new MachineHost("7.2", true, GIB, List.of("br0")));
+        for (String name : List.of("one", "two")) {
+            cluster.declare(machine(name, 4));
+            cluster.orders.carryOutAll();
+            cluster.replicated(name, "b", "c");
+        }
+        has("b", new MachineHost("7.2", true, 5 * GIB, List.of("br0")));
+        has("c", new MachineHost("7.2", true, gibibytesOfC * GIB, List.of("br0")));
+        NodeReports.ready(cluster);
+        cluster.ask("drain", new OperatorCommand.DrainNode("a"));
+        cluster.orders.carryOutAll();
+        cluster.beatsFor(Cluster.TIMING.beat());
+        cluster.orders.carryOutAll();
     }
 
     @Test
