@@ -216,8 +216,16 @@ final class GuestWorker implements AutoCloseable {
         reports.accept(duty.notStarted(order, refused, reason));
     }
 
+    private void unlessClosed(Runnable task) {
+        try {
+            thread.execute(task);
+        } catch (RejectedExecutionException closed) {
+            // The next worker reads the orders again, and probes anew.
+        }
+    }
+
     private void health(StartGuest order, ProbeNews news) {
-        thread.execute(() -> {
+        unlessClosed(() -> {
             if (duty.present() == order && probing != null) {
                 report(news);
                 alive = news instanceof ProbeNews.Answers || news instanceof ProbeNews.Refuses;
@@ -389,13 +397,7 @@ final class GuestWorker implements AutoCloseable {
 
         @Override
         public void later(Runnable task) {
-            afterPause.execute(() -> {
-                try {
-                    thread.execute(task);
-                } catch (RejectedExecutionException closed) {
-                    // The next worker reads the orders again.
-                }
-            });
+            afterPause.execute(() -> unlessClosed(task));
         }
     }
 }
