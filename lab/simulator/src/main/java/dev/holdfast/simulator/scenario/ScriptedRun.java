@@ -59,12 +59,6 @@ public final class ScriptedRun {
         setting.nodes().forEach(node -> act(new Action.PowerOn(node)));
     }
 
-    /** No node reports its readiness, as under the schemas of an older release. */
-    public ScriptedRun withoutReadiness() {
-        cluster.withoutReadiness();
-        return this;
-    }
-
     /** Lets time pass until every fence level is tested; none if there are none. */
     public void testLevels() {
         if (setting.fencing() != null) {

@@ -326,9 +326,4 @@ public final class SteadyCluster {
     public ClusterState state() {
         return world.committed();
     }
-
-    /** No node reports its readiness, as under the schemas of an older release. */
-    public void withoutReadiness() {
-        world.reportsReadiness = false;
-    }
 }

@@ -7,7 +7,10 @@ import dev.holdfast.core.event.JournalEntry.JournalCheckpoint;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.StorageEvent;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.encoding.Codecs;
+import dev.holdfast.encoding.input.Consumed;
+import dev.holdfast.encoding.input.InputReader;
 import dev.holdfast.encoding.journal.Chain;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +42,7 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
      */
     public static Slice find(Codecs codecs, Iterator<byte[]> values, Instant from, Instant to) {
         JournalReader reader = new JournalReader(codecs);
+        InputReader inputs = new InputReader(codecs);
         Set<String> guests = new TreeSet<>();
         Set<String> nodes = new TreeSet<>();
         Instant now = Instant.MIN;
@@ -54,7 +58,7 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
             }
             if (entry instanceof JournalInput input) {
                 now = input.recordedAt().equals(Instant.EPOCH) ? now : input.recordedAt();
-                name(input, guests, nodes);
+                name(input, inputs, guests, nodes);
             }
             if (entry instanceof JournalDecision decided) {
                 name(decided.decision().event(), guests);
@@ -86,7 +90,7 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
         }
     }
 
-    private static void name(JournalInput input, Set<String> guests, Set<String> nodes) {
+    private static void name(JournalInput input, InputReader inputs, Set<String> guests, Set<String> nodes) {
         if (input.key() == null) {
             return;
         }
@@ -96,8 +100,8 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
             nodes.add(key);
         } else if (topic.equals(TopicCatalogue.GUEST_SPECS.name()) || topic.equals(TopicCatalogue.REPLICA_REPORTS.name())
                 // A node reports its readiness under its own name.
-                || topic.equals(TopicCatalogue.GUEST_REPORTS.name()) && !input.says().startsWith(key + " lacks nothing")
-                        && !input.says().startsWith(key + " cannot start [")) {
+                || topic.equals(TopicCatalogue.GUEST_REPORTS.name())
+                        && !(inputs.read(Consumed.of(input)).input().body() instanceof ReadinessReport)) {
             guests.add(key);
         }
     }

@@ -54,7 +54,7 @@ class HistoryTest {
             run.act(action);
             run.runUntil(run.now().plus(QUIET));
         };
-        run.withoutReadiness().powerOnAll();
+        run.powerOnAll();
         run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named("web")));
         run.at(Duration.ofSeconds(6), new Action.Declare(Guests.named("db").rehearsed(DrillPolicy.PULL)));
         run.runUntil(QUIET);
@@ -169,7 +169,20 @@ class HistoryTest {
         for (int deleted : List.of(end - 150, end - 3, end + 400)) {
             CountedLog rest = new CountedLog(VALUES::get, deleted, VALUES.size());
 
-            assertThat(rest.indexedBy(decisions).receipts()).isNotEmpty().isEqualTo(Receipts.of(rest.whole()));
+            List<Receipt> indexed = rest.indexedBy(decisions).receipts();
+
+            // The index also finds the report of a snapshot before the first checkpoint, where no fold begins.
+            assertThat(indexed)
+                    .isNotEmpty()
+                    .usingRecursiveComparison()
+                    .usingOverriddenEquals()
+                    .ignoringOverriddenEqualsForTypes(Receipt.class, Receipt.Loss.class)
+                    .ignoringFields("loss.asOf")
+                    .isEqualTo(Receipts.of(rest.whole()));
+            assertThat(all.stream().map(receipt -> receipt.loss().asOf()))
+                    .containsAll(indexed.stream()
+                            .map(receipt -> receipt.loss().asOf())
+                            .toList());
         }
         assertSameExplanations(new CountedLog(VALUES::get, end + 400, VALUES.size()), decisions, Instant.MAX, 20);
     }

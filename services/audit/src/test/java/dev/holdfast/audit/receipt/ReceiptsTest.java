@@ -237,7 +237,7 @@ class ReceiptsTest {
 
     @Test
     void aJournalThatBeginsInTheMidstOfAnOutageSaysSo() {
-        told.then(new Action.PowerOff(owner)).during(LONG);
+        told.during(Duration.ofSeconds(7)).then(new Action.PowerOff(owner)).during(LONG);
         Receipt receipt = only();
         // Between suspicion and fence there is a checkpoint.
         List<byte[]> rest = told.journal().subList((int) receipt.decisions().getFirst().entry(), told.journal().size());

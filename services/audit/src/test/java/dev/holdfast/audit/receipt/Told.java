@@ -28,7 +28,7 @@ final class Told {
                     Recorded.CODECS, new CheckpointPlan(Recorded.CHECKPOINT_EVERY, Duration.ofHours(1)), values::add));
 
     Told() {
-        run.withoutReadiness().powerOnAll();
+        run.powerOnAll();
         run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named("db").rehearsed(DrillPolicy.PULL)));
         run.runUntil(BEGINS);
     }
