@@ -52,6 +52,7 @@ port: 9092
 # How to find out that it really answers: kind tcp (a connection opens), http, sql or command. Not the process but this probe
 # decides when the guest counts as recovered. For http: path, leastStatus and mostStatus instead of the four below. For command:
 # command, a program on the node that ends with 0 if the guest answers, [pg_isready, -h, "${address}"]; it runs as the guest's user.
+# A guest that refuses the probe (a wrong login, HTTP 401, 403 or 429) is alive: it gets an alert, and is not restarted.
 # sql has drivers for jdbc:postgresql:, jdbc:mariadb:, jdbc:mysql: and jdbc:hsqldb:.
 probe:
   kind: sql
@@ -64,7 +65,7 @@ probe:
   failuresBeforeDown: 3    # failures in a row
   startWithin: 1m          # without an answer this long after its start it is down; each failure in a row doubles it, up to 1h
 
-# What follows a crash: restarts in place, then another node, then the error state that a person clears.
+# What follows a crash: restarts in place, then another node, then the error state.
 restart:
   maxRestarts: 3           # within window, and counted anew after a relocation
   window: 10m

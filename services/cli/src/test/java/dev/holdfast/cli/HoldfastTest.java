@@ -45,6 +45,15 @@ class HoldfastTest {
         assertThat(spec.optionsMap()).containsKeys("--help", "--data", "--output");
     }
 
+    @Test
+    void aCommandThatIsBuiltAloneIsTheSameAsAmongAll() {
+        assertThat(Holdfast.commandLineFor("status", "--short").getSubcommands()).containsOnlyKeys("status");
+        for (String name : List.of("status", "guest", "node", "backup", "guests", "demo")) {
+            assertThat(Holdfast.commandLineFor(name).getSubcommands().get(name).getUsageMessage())
+                    .isEqualTo(Holdfast.commandLine().getSubcommands().get(name).getUsageMessage());
+        }
+    }
+
     static Stream<CommandLine> commands() {
         return below(Holdfast.commandLine());
     }
@@ -312,7 +321,7 @@ class HoldfastTest {
         if (!all.isEmpty()) {
             all.addAll(List.of("--data", data.toString()));
         }
-        return Holdfast.commandLine()
+        return Holdfast.commandLineFor(arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(all.toArray(String[]::new));
