@@ -24,6 +24,10 @@ class ManualTest {
     /** Generated from the commands' help: its code blocks hold synopses, which are no command lines. */
     private static final String REFERENCE = "commands.md";
 
+    /** The table of contents, and the pages that only lead on, for messages and units that name them. */
+    private static final List<String> POINTERS = List.of(
+            "README.md", "console-access.md", "databases.md", "disaster.md", "import.md", "sites.md", "watchdog.md");
+
     /** People have links to these sections of operations.md. */
     private static final String HEADINGS_OF_OPERATIONS = """
             Operating Holdfast
@@ -103,11 +107,12 @@ class ManualTest {
     }
 
     @Test
-    void everyPageIsInTheTableOfTheReadme() throws IOException {
-        Pattern row = Pattern.compile("^\\|.*?]\\(docs/([\\w-]+\\.md)\\)", Pattern.MULTILINE);
+    void everyPageIsInTheTableOfContents() throws IOException {
+        Pattern row = Pattern.compile("^\\|.*?]\\(([\\w-]+\\.md)\\)", Pattern.MULTILINE);
 
-        assertThat(Page.read(README).found(row))
-                .containsAll(docs().stream().map(Page::name).toList());
+        assertThat(docs().stream().map(Page::name).filter(name -> !POINTERS.contains(name)))
+                .containsExactlyInAnyOrderElementsOf(
+                        Page.read(ROOT.resolve("docs/README.md")).found(row));
     }
 
     @Test
