@@ -79,7 +79,7 @@ class ProtocolPageTest {
     }
 
     private String page() throws IOException {
-        String fencing = Files.readString(root.resolve("docs/protocol-fencing.md"));
+        String fencing = Files.readString(root.resolve("docs/protocol-extensions.md"));
         return Files.readString(root.resolve("docs/protocol.md")) + fencing.substring(fencing.indexOf("## What guards each rule"));
     }
 

@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Where backups enter a turn; see docs/protocol-backups.md. Orders are looked at once in a second of log time, and not at all while no
+ * Where backups enter a turn; see docs/protocol-extensions.md. Orders are looked at once in a second of log time, and not at all while no
  * guest is backed up. An error in these rules concerns one guest's backups and nothing else.
  */
 final class BackupRules {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Power fencing, as docs/protocol-fencing.md states it. It runs after R6, which never waits for it (F1). What an agent said
+ * Power fencing, as docs/protocol-extensions.md states it. It runs after R6, which never waits for it (F1). What an agent said
  * is read first; every further step follows from the state alone.
  */
 final class PowerRules {
