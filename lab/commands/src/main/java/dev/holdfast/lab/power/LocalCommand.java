@@ -20,7 +20,8 @@ public final class LocalCommand {
         all.addAll(List.of("--data", cluster.folder().root().toString()));
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said, true);
-        if (Holdfast.commandLineFor(arguments).setOut(out).setErr(out).execute(all.toArray(String[]::new)) != ExitCode.OK) {
+        if (Holdfast.commandLineFor(arguments).setOut(out).setErr(out).execute(all.toArray(String[]::new))
+                != ExitCode.OK) {
             throw Failure.failed("'" + String.join(" ", arguments) + "' failed: "
                     + said.toString().strip());
         }
