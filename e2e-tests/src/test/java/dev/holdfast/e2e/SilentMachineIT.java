@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class SilentMachineIT {
 
     /** Longer than a machine with idle disks has here. {@code -Dsilence.seconds=600} is an update of ten minutes. */
-    private static final Duration SILENCE = Duration.ofSeconds(Long.getLong("silence.seconds", 45));
+    private static final Duration SILENCE = Duration.ofSeconds(Long.getLong("silence.seconds", 135));
 
     private static final String HTTP = "probe={kind: http, timeout: 5s, startWithin: 30s}";
     private static final Duration BOOT = Duration.ofMinutes(2);
@@ -39,7 +39,8 @@ class SilentMachineIT {
     static void aMachineRuns() {
         cluster = VirtualMachineIT.machine();
         cluster.keepFromOthers();
-        cluster.holdfast(0, "guest", "set", "vm", HTTP);
+        // An emulated boot on busy cores takes most of a minute, and leaves the disks idle.
+        cluster.holdfast(0, "guest", "set", "vm", HTTP.replace("30s", "90s"));
     }
 
     @AfterAll
@@ -75,7 +76,7 @@ class SilentMachineIT {
     @Test
     @Order(2)
     void aShutdownInsideIsNoFailureAndAMachineThatHangsIsRestarted() throws IOException {
-        cluster.holdfast(0, "guest", "set", "vm", "stopGrace=10s");
+        cluster.holdfast(0, "guest", "set", "vm", "stopGrace=10s", HTTP);
         long first = cluster.epoch();
         type(cluster, "(sleep 1; sync; poweroff -f) & true");
         cluster.awaitAnsweringAgain(first);
@@ -154,7 +155,9 @@ class SilentMachineIT {
         long epoch = cluster.epoch();
         cluster.await("reboot " + number + " is over", within, () -> {
             assertThat(cluster.epoch()).isEqualTo(epoch);
-            return sign() == null && signs(LifeSign.REBOOTS) >= number && sign() == null;
+            return signs(LifeSign.REBOOTS) >= number
+                    && sign() == null
+                    && cluster.runner().isPresent();
         });
     }
 
