@@ -49,14 +49,19 @@ public final class NoNeedlessCut extends Invariant {
             case ClusterEvent.ClusterFrozen _ -> frozen = true;
             case ClusterEvent.ClusterThawed _ -> frozen = false;
             case PowerRestored restored when restored.on() -> switchedOnBy.put(restored.node(), restored.order());
-            case FenceNode order when order.purpose() == CutPurpose.FAILURE -> ordered(order, after.settings());
+            case FenceNode order when order.purpose() == CutPurpose.FAILURE -> ordered(order, after);
             default -> {}
         }
     }
 
     /** Patience is counted in rounds of heartbeats, and n of them are n - 1 intervals. */
-    private void ordered(FenceNode order, ClusterSettings settings) {
+    private void ordered(FenceNode order, ClusterState state) {
         require(!frozen, order.summary() + ", while the log is frozen");
+        ClusterSettings settings = state.settings();
+        if (!state.hasCurrentRules() && state.node(order.node()).settingsVersion() != settings.version()) {
+            // Earlier releases count rounds across a change of the settings, and their journals have to replay.
+            return;
+        }
         Beat last = byNode.get(order.node()).reversed().stream()
                 .filter(beat -> beat.offset() <= order.lastOffset())
                 .findFirst()
