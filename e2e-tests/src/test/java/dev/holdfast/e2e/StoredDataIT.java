@@ -52,10 +52,8 @@ class StoredDataIT {
         unpack("bda7e458", folder);
         try (TestCluster cluster = TestCluster.onData(folder.resolve("data"), GUEST)) {
             cluster.keepFromOthers();
-            cluster.awaitAnswering();
-            GuestState files = cluster.guest().orElseThrow();
-            assertThat(Compose.answer(files.spec().address() + ":" + PORT, "/kept.txt")).isEqualTo("written by the second release\n");
-            assertThat(files.backups().recent()).isNotEmpty();
+            assertThat(cluster.served(PORT, "/kept.txt")).isEqualTo("written by the second release\n");
+            assertThat(cluster.guest().orElseThrow().backups().recent()).isNotEmpty();
             assertThat(cluster.state().orElseThrow().guests().get("crashes").phase()).isInstanceOf(GuestPhase.Errored.class);
             cluster.proveSafety();
 
@@ -74,9 +72,9 @@ class StoredDataIT {
             GuestState stored = cluster.guest().orElseThrow();
             assertThat(stored.replicas()).as("copies of the first release").isNotEmpty();
 
+            assertThat(cluster.served(PORT, "/kept.txt")).isEqualTo("written by the first release\n");
+            cluster.awaitCalm();
             String owner = cluster.owner();
-            assertThat(Compose.answer(stored.spec().address() + ":" + PORT, "/kept.txt")).isEqualTo("written by the first release\n");
-            cluster.awaitReplicated();
             assertThat(cluster.processes().config().nodes()).filteredOn(node -> !node.equals(owner))
                     .allSatisfy(node -> assertThat(cluster.guest().orElseThrow().replicas()).containsKey(node));
 

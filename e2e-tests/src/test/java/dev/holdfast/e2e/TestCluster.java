@@ -465,6 +465,19 @@ final class TestCluster implements AutoCloseable {
         return text.toString();
     }
 
+    /**
+     * What the guest serves at that path. The log may say that it answers while the decision maker is behind, as after a cold
+     * start, so only an answer of the guest itself counts.
+     */
+    String served(int port, String path) {
+        AtomicReference<String> body = new AtomicReference<>();
+        await("the guest serves " + path, UP, () -> {
+            body.set(guest().map(guest -> Compose.answer(guest.spec().address() + ":" + port, path)).orElse(""));
+            return !body.get().isEmpty();
+        });
+        return body.get();
+    }
+
     void awaitAnswering() {
         owner();
     }
