@@ -17,6 +17,11 @@
     <module>services/audit</module>
     <module>services/messaging</module>
     <module>lab/simulator</module>
+    <module>services/host</module>
+    <module>services/spec</module>
+    <module>services/storage</module>
+    <module>services/qemu</module>
+    <module>services/probe</module>
     <module>services/guard</module>
     <module>services/cluster</module>
     <module>services/view</module>
@@ -24,8 +29,13 @@
     <module>services/quorum</module>
     <module>services/replication</module>
     <module>services/recovery</module>
+    <module>services/broker</module>
+    <module>services/fencing</module>
+    <module>services/alerts</module>
     <module>services/backup</module>
     <module>services/node</module>
+    <module>services/operations</module>
+    <module>services/setup</module>
     <module>services/console</module>
     <module>services/cli</module>
     <module>lab/commands</module>
@@ -94,6 +104,16 @@
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-guard</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-spec</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-qemu</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-probe</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-broker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-fencing</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-alerts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-operations</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-setup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-heartbeat</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-replication</artifactId><version>${project.version}</version></dependency>

@@ -20,8 +20,10 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-guard</artifactId></dependency>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-replication</artifactId></dependency>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-recovery</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-spec</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-storage</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-qemu</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-probe</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -37,7 +39,7 @@
         <executions>
           <execution>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/TestTarget*.class</include><include>**/TestBackups*.class</include></includes></configuration>
+            <configuration><includes><include>**/TestTarget*.class</include><include>**/TestBackups*.class</include><include>**/TestGuests*.class</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

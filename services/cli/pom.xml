@@ -17,8 +17,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-node</artifactId></dependency>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-operations</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-setup</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-console</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -30,6 +30,10 @@
     <dependency>
       <!-- A target for backups. -->
       <groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-operations</artifactId><version>${project.version}</version>
       <type>test-jar</type><scope>test</scope>
     </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -19,12 +19,23 @@
   <dependencies>
     <!-- Nothing else, ever: guard and supervisor must stay tiny. -->
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-host</artifactId></dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-host</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <!-- A running supervisor of an older release starts the guard with that release's list of jars, so this jar names all that it needs. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration><archive><manifest><addClasspath>true</addClasspath></manifest></archive></configuration>
+      </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
   </build>

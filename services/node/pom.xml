@@ -25,29 +25,16 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-replication</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-recovery</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId>
-      <exclusions>
-        <!-- Our backend is Logback. Kafka itself needs Log4j's API only, which the bridge below brings. -->
-        <exclusion><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId></dependency>
-    <!-- Kafka's own metrics. -->
-    <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-broker</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-fencing</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-alerts</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-to-slf4j</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-inject</artifactId></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-http-server-netty</artifactId></dependency>
     <dependency><groupId>io.micronaut.serde</groupId><artifactId>micronaut-serde-jackson</artifactId></dependency>
-    <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>
     <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId><version>${project.version}</version>
@@ -63,19 +50,14 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The broker's settings live with the rest of the infrastructure and in no second place. -->
-      <resource><directory>${project.basedir}/../../infra</directory><includes><include>broker.properties</include></includes></resource>
-    </resources>
     <plugins>
       <plugin>
-        <!-- A running supervisor of the first release starts the node with that release's list of jars, which lacks this one. -->
+        <!-- A running supervisor of an older release starts the node with that release's list of jars, so this jar names all that it needs. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifestEntries><Class-Path>holdfast-cluster-${project.version}.jar</Class-Path></manifestEntries>
+            <manifest><addClasspath>true</addClasspath></manifest>
           </archive>
         </configuration>
       </plugin>

@@ -21,6 +21,12 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-guard</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-storage</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-qemu</artifactId></dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-storage</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

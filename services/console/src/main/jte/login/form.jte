@@ -1,5 +1,5 @@
 @import dev.holdfast.console.login.LoginForm
-@import dev.holdfast.console.login.WayIn
+@import dev.holdfast.console.login.LoginMethod
 @import dev.holdfast.console.page.Frame
 @import dev.holdfast.view.output.Wording
 @param String cluster
@@ -13,13 +13,13 @@
 @if(form.isClusterSilent())
 <p>Log in to a node and run <code>${Wording.here("./holdfast doctor")}</code>. It says which nodes answer. You can log in here as soon as one broker does.</p>
 @endif
-@if(form.way() == WayIn.SECRET_ADDRESS)
+@if(form.way() == LoginMethod.SECRET_ADDRESS)
 <p>Open the address that <code>${Wording.here("./holdfast console")}</code> printed when it started. It holds a secret.</p>
 @else
 <form class="stack" method="post" action="/login">
 <input type="hidden" name="token" value="${form.token()}">
 <input type="hidden" name="next" value="${form.next()}">
-@if(form.way() == WayIn.NAME_AND_PASSWORD)
+@if(form.way() == LoginMethod.NAME_AND_PASSWORD)
 <div class="field">
 <label for="name">Name</label>
 <input id="name" name="name" value="${form.name()}" autocomplete="username" autocapitalize="none" spellcheck="false" maxlength="60" required autofocus>
@@ -27,11 +27,11 @@
 @endif
 <div class="field">
 <label for="password">Password</label>
-<input id="password" name="password" type="password" autocomplete="current-password" maxlength="200" required autofocus="${form.way() == WayIn.PASSWORD}">
+<input id="password" name="password" type="password" autocomplete="current-password" maxlength="200" required autofocus="${form.way() == LoginMethod.PASSWORD}">
 </div>
 <div class="buttons"><button type="submit" class="primary">Log in</button></div>
 </form>
-@if(form.way() == WayIn.PASSWORD)
+@if(form.way() == LoginMethod.PASSWORD)
 <p class="hint">The password is in the file that <code>${Wording.here("./holdfast console")}</code> named when it started.</p>
 @else
 <p class="hint">A broker checks your password. On a busy machine that can take half a minute.</p>

@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.Liveness;
+import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.view.ExitCode;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;

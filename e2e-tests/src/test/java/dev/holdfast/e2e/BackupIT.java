@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdfast.backup.TestTarget;
-import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.Backups;
@@ -14,6 +13,7 @@ import dev.holdfast.core.event.BackupEvent.MakeBackup;
 import dev.holdfast.core.event.GuestEvent.GuestUnanswering;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
+import dev.holdfast.setup.local.NodeProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

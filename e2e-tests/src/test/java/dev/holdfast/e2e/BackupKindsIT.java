@@ -6,7 +6,7 @@ import dev.holdfast.backup.TestTarget;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.lab.demo.DemoGuest;
+import dev.holdfast.lab.guest.DemoGuest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.backup.TestTarget;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.e2e.Transcript.Entry;
+import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.VolumeSetAside;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.net.Socket;

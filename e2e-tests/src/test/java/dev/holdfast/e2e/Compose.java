@@ -2,7 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

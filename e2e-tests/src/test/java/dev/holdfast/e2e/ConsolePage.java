@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.browser.Tab;
 import dev.holdfast.view.browser.Tab.Key;
 import java.io.IOException;

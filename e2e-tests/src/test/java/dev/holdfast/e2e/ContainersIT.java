@@ -6,7 +6,7 @@ import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.LoadReport;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -2,7 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

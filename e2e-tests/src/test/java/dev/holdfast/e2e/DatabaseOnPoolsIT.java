@@ -6,7 +6,7 @@ import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.PoolChanged;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.state.Replication.Branch;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,8 +3,8 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.demo.DatabaseGuest;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

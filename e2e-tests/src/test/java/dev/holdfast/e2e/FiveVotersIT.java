@@ -2,7 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
+import dev.holdfast.setup.local.Blueprint;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,12 +2,12 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.NodeProcess;
-import dev.holdfast.cli.local.NodeProcess.Role;
+import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.Liveness;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.setup.local.NodeProcess;
+import dev.holdfast.setup.local.NodeProcess.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

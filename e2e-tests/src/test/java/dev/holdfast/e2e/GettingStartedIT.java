@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Waiting;
-import dev.holdfast.cli.pairing.Invitation;
 import dev.holdfast.e2e.Transcript.Entry;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.pairing.Invitation;
 import dev.holdfast.view.output.Span;
 import java.io.IOException;
 import java.nio.file.Files;

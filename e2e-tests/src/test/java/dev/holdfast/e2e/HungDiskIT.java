@@ -2,10 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.lab.demo.HangingDisk;
+import dev.holdfast.setup.local.Blueprint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.lab.demo.Gap;
 import dev.holdfast.lab.demo.HangingDisk;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.Gap;
+import dev.holdfast.lab.load.LoadReport;
 import java.time.Duration;
 import java.util.List;
 

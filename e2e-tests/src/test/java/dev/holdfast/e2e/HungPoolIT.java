@@ -2,8 +2,8 @@ package dev.holdfast.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.lab.demo.HangingDisk;
+import dev.holdfast.setup.local.Blueprint;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -3,7 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.lab.demo.DemoGuest;
+import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

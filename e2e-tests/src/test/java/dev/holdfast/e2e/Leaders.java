@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.NodeProcess;
-import dev.holdfast.cli.local.NodeProcess.Role;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.setup.local.NodeProcess;
+import dev.holdfast.setup.local.NodeProcess.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.cli.bringup.BringUp;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.lab.demo.ShopDatabase;
-import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.cluster.links.LinksClient;
+import dev.holdfast.lab.guest.ShopDatabase;
+import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.holdfast.e2e;
 
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.lab.demo.DoubleRunChecker;
+import dev.holdfast.lab.evidence.DoubleRunChecker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.operations.local.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

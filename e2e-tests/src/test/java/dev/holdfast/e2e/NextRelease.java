@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdfast.cli.Main;
-import dev.holdfast.node.process.JavaProgram;
+import dev.holdfast.host.process.JavaProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

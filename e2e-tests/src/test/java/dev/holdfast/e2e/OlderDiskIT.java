@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.state.Replaced;
 import dev.holdfast.core.state.Replication.Branch;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

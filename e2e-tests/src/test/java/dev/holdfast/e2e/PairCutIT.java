@@ -3,7 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.lab.demo.Gap;
+import dev.holdfast.lab.load.Gap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

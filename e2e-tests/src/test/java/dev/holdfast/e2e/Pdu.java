@@ -1,8 +1,8 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.lab.power.Bmcs;
+import dev.holdfast.setup.local.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

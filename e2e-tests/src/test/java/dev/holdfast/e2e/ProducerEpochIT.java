@@ -2,10 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.node.service.QuorumSecret;
+import dev.holdfast.node.endpoint.QuorumSecret;
+import dev.holdfast.setup.local.Blueprint;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

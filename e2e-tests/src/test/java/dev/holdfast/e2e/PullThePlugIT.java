@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.state.Replication.Branch;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.view.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,13 +3,13 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.core.decide.GapRules;
+import dev.holdfast.core.decide.membership.GapRules;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.view.ExitCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

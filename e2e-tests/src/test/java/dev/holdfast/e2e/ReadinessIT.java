@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.readiness.Protection;
-import dev.holdfast.recovery.machine.QemuProgram;
+import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.view.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.NodeProcess;
-import dev.holdfast.cli.local.NodeProcess.Role;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.NodeProcess;
+import dev.holdfast.setup.local.NodeProcess.Role;
 import dev.holdfast.simulator.scenario.Action;
 import dev.holdfast.simulator.scenario.RealExpectation;
 import dev.holdfast.simulator.scenario.Scenario;

@@ -2,7 +2,6 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.NodeEvent.NodeJoined;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
@@ -11,6 +10,7 @@ import dev.holdfast.core.event.RoleEvent.RolesMoveEnded;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.roles.RoleState;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.read.LastBeats;
 import java.io.IOException;

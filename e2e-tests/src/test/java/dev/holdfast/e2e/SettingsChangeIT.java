@@ -12,7 +12,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.StateKey;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.read.LastBeats;

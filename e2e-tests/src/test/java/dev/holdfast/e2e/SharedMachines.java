@@ -1,7 +1,7 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import java.nio.file.Path;
 
 /**

@@ -7,7 +7,7 @@ import dev.holdfast.core.event.GuestEvent.GuestAnswering;
 import dev.holdfast.core.event.GuestEvent.GuestUnanswering;
 import dev.holdfast.core.event.SupervisionEvent.GuestShutDown;
 import dev.holdfast.core.event.SupervisionEvent.ProbeExcused;
-import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.Supervision.Alive;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.Liveness;
+import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.lab.demo.ZfsPools;
-import dev.holdfast.replication.zfs.ZfsCommand;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.browser.Browser;
 import java.nio.file.Files;
 import java.nio.file.Path;

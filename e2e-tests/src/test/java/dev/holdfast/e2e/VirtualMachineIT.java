@@ -2,15 +2,15 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.console.RunningMachine;
-import dev.holdfast.cli.console.ScreenRelay;
-import dev.holdfast.cli.console.SerialLine;
-import dev.holdfast.cli.local.NodeProcess;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
-import dev.holdfast.guard.qemu.MachineSockets;
-import dev.holdfast.lab.demo.DemoGuest;
-import dev.holdfast.lab.demo.LoadReport;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.load.LoadReport;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.terminal.RunningMachine;
+import dev.holdfast.operations.terminal.ScreenRelay;
+import dev.holdfast.operations.terminal.SerialLine;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.setup.local.NodeProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.backup.restic.WorkFolder;
-import dev.holdfast.guard.process.ParentBound;
+import dev.holdfast.host.process.ParentBound;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;

@@ -2,10 +2,10 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.ClusterFile;
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -17,9 +17,9 @@ import dev.holdfast.console.login.Attempts;
 import dev.holdfast.console.login.ClusterAccounts;
 import dev.holdfast.console.login.LeastRights;
 import dev.holdfast.console.login.LoginGate;
+import dev.holdfast.console.login.LoginMethod;
 import dev.holdfast.console.login.OnePassword;
 import dev.holdfast.console.login.Sessions;
-import dev.holdfast.console.login.WayIn;
 import dev.holdfast.console.page.Pages;
 import dev.holdfast.console.sites.Sites;
 import dev.holdfast.view.Failure;
@@ -57,7 +57,7 @@ public final class Console implements AutoCloseable {
     private final Options options;
     private final Server server;
     private final Deque<Runnable> closing = new ArrayDeque<>();
-    private WayIn way;
+    private LoginMethod way;
     private Optional<OnePassword> onePassword = Optional.empty();
 
     /** How a console is reached, and where it keeps its files. */
@@ -137,13 +137,13 @@ public final class Console implements AutoCloseable {
     }
 
     private Accounts people(Accounts accounts) {
-        way = WayIn.NAME_AND_PASSWORD;
+        way = LoginMethod.NAME_AND_PASSWORD;
         return accounts;
     }
 
     private Accounts everybody(Optional<Supplier<ClusterAccess>> acting) {
         boolean isLocal = options.endpoint().isLoopback();
-        way = isLocal ? WayIn.SECRET_ADDRESS : WayIn.PASSWORD;
+        way = isLocal ? LoginMethod.SECRET_ADDRESS : LoginMethod.PASSWORD;
         onePassword = Optional.of(
                 new OnePassword(options.state(), isLocal ? "secret" : "password", acting.filter(_ -> isLocal)));
         return onePassword.get();
@@ -173,20 +173,20 @@ public final class Console implements AutoCloseable {
         }
     }
 
-    public WayIn wayIn() {
+    public LoginMethod wayIn() {
         return way;
     }
 
     /** What a person opens: with the secret, if that is the way in. */
     public URI address() {
         Optional<String> secret =
-                onePassword.filter(_ -> way == WayIn.SECRET_ADDRESS).flatMap(one -> one.kept(""));
+                onePassword.filter(_ -> way == LoginMethod.SECRET_ADDRESS).flatMap(one -> one.kept(""));
         return server.address().resolve(Link.to("/", "secret", secret.orElse(null)));
     }
 
     /** Empty unless the way in is the console's own password. */
     public Optional<Path> passwordFile() {
-        return onePassword.filter(_ -> way == WayIn.PASSWORD).map(OnePassword::file);
+        return onePassword.filter(_ -> way == LoginMethod.PASSWORD).map(OnePassword::file);
     }
 
     @Override

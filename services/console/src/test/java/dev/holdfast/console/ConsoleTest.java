@@ -10,7 +10,7 @@ import dev.holdfast.console.http.Client;
 import dev.holdfast.console.http.Endpoint;
 import dev.holdfast.console.http.SelfSigned;
 import dev.holdfast.console.http.StateFolder;
-import dev.holdfast.console.login.WayIn;
+import dev.holdfast.console.login.LoginMethod;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,7 +86,7 @@ class ConsoleTest {
     @Test
     void onAnotherAddressAnOpenClusterHasAPasswordAndNoSecretAddress() {
         try (Console console = start(OPEN, "0.0.0.0:0")) {
-            assertThat(console.wayIn()).isEqualTo(WayIn.PASSWORD);
+            assertThat(console.wayIn()).isEqualTo(LoginMethod.PASSWORD);
             assertThat(console.address()).hasScheme("https").hasNoQuery();
             assertThat(console.passwordFile().orElseThrow()).isNotEmptyFile();
         }

@@ -1,6 +1,6 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.host.process.NativeCalls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

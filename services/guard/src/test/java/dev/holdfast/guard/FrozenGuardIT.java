@@ -3,8 +3,8 @@ package dev.holdfast.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.process.ControlGroup;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.ControlGroup;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.process.Markers;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ParentBound;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.Markers;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.ProcessIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;

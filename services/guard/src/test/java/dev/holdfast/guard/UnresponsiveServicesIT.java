@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

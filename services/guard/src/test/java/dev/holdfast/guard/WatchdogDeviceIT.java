@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.host.process.SmallJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

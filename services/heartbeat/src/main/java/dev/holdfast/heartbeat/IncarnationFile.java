@@ -2,7 +2,7 @@ package dev.holdfast.heartbeat;
 
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.machine.DurableFile;
+import dev.holdfast.host.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.holdfast.heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.clock.TimeLeft;
+import dev.holdfast.host.clock.TimeLeft;
 import java.time.Duration;
 
 /** What a {@link Heart} asks of the guard. Both calls answer with the time left until the guard expires. */

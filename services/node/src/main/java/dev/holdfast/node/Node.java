@@ -1,6 +1,6 @@
 package dev.holdfast.node;
 
-import dev.holdfast.node.broker.EmbeddedBroker;
+import dev.holdfast.broker.EmbeddedBroker;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

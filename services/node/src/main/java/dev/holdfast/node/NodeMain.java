@@ -1,5 +1,7 @@
 package dev.holdfast.node;
 
+import dev.holdfast.broker.BrokerFault;
+import dev.holdfast.broker.EmbeddedBroker;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
@@ -7,10 +9,8 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.guard.process.ServiceManager;
+import dev.holdfast.host.process.ServiceManager;
 import dev.holdfast.node.alerts.VoterAlerts;
-import dev.holdfast.node.broker.BrokerFault;
-import dev.holdfast.node.broker.EmbeddedBroker;
 import dev.holdfast.node.broker.LeaderPlacement;
 import dev.holdfast.node.broker.QuorumJoin;
 import dev.holdfast.node.disk.DiskGate;
@@ -22,7 +22,7 @@ import dev.holdfast.node.process.UnpackedCode;
 import dev.holdfast.node.retention.RetentionService;
 import dev.holdfast.node.service.AccessKeeper;
 import dev.holdfast.node.service.NodeServices;
-import dev.holdfast.replication.zfs.ZfsFailed;
+import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

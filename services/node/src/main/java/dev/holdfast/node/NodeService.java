@@ -1,6 +1,6 @@
 package dev.holdfast.node;
 
-import dev.holdfast.node.broker.EmbeddedBroker;
+import dev.holdfast.broker.EmbeddedBroker;
 
 /**
  * A part of a node that runs in the node process beside the broker: heartbeat, quorum, replication, recovery.

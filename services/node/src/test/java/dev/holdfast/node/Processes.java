@@ -1,7 +1,7 @@
 package dev.holdfast.node;
 
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.node.process.JavaProgram;
+import dev.holdfast.host.process.JavaProgram;
 import dev.holdfast.node.process.LinksCommandLine;
 import dev.holdfast.node.process.NodeCommandLine;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package dev.holdfast.quorum;
 
 import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.messaging.DecisionGroup;
 import dev.holdfast.quorum.topology.Commits;
 import dev.holdfast.quorum.topology.ConstantTimestamp;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.apache.kafka.streams.StreamsConfig;
 public record QuorumSettings(String cluster, String node, ClientSettings clients, Path folder) {
 
     /** Name of the application, the group, and the beginning of the names of internal topics, in every cluster. */
-    public static final String APPLICATION = "holdfast-quorum";
+    public static final String APPLICATION = DecisionGroup.APPLICATION;
 
     /** How long heartbeats that change nothing may wait for their commit; all else is committed sooner, see {@link Commits}. */
     static final Duration COMMIT_INTERVAL = Duration.ofMillis(1_500);
@@ -48,11 +49,6 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
         if (folder == null) {
             throw new IllegalArgumentException("quorum.folder is missing; it must name a folder");
         }
-    }
-
-    /** Whether the member of the group with that client id runs on that node. Kafka Streams names it after its thread. */
-    public static boolean isMemberOf(String node, String clientId) {
-        return clientId.startsWith(node + "-streams-StreamThread-");
     }
 
     /** Settings of one Kafka Streams client. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.messaging.DecisionGroup;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.streams.StreamsConfig;
@@ -39,8 +40,8 @@ class QuorumSettingsTest {
     @Test
     void aMemberIsKnownByTheClientIdOfItsNode() {
         String member = streams.getString(StreamsConfig.CLIENT_ID_CONFIG) + "-StreamThread-1-consumer";
-        assertThat(QuorumSettings.isMemberOf("a", member)).isTrue();
-        assertThat(QuorumSettings.isMemberOf("b", member)).isFalse();
+        assertThat(DecisionGroup.isMemberOf("a", member)).isTrue();
+        assertThat(DecisionGroup.isMemberOf("b", member)).isFalse();
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.core.agent.AddressConflict;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.guard.network.ArpProbe;
-import dev.holdfast.guard.protocol.GuestAddress;
+import dev.holdfast.host.network.ArpProbe;
+import dev.holdfast.host.network.GuestAddress;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.holdfast.recovery;
 
-import dev.holdfast.guard.process.Account;
-import dev.holdfast.recovery.host.Lack;
+import dev.holdfast.host.lookup.Lack;
+import dev.holdfast.host.process.Account;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
-import dev.holdfast.recovery.host.NodeMemory;
+import dev.holdfast.host.lookup.NodeMemory;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;

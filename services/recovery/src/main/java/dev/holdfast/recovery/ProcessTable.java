@@ -2,10 +2,10 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.holdfast.recovery;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
-import dev.holdfast.guard.qemu.MachineSockets;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.recovery.machine.MachineRun;
 import java.io.InputStream;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.holdfast.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.guard.process.Account;
-import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.host.process.Account;
+import dev.holdfast.host.process.NativeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

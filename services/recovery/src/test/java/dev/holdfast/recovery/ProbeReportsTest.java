@@ -3,11 +3,11 @@ package dev.holdfast.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.GuestReport.GuestStopped;
+import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.guard.protocol.Exit;
 import java.util.List;
 import org.junit.jupiter.api.Test;

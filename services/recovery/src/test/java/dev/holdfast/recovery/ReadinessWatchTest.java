@@ -13,7 +13,7 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.Supervision;
-import dev.holdfast.recovery.host.NodeMemory;
+import dev.holdfast.host.lookup.NodeMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

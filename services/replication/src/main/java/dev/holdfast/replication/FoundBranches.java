@@ -2,8 +2,8 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.volume.FoundBranch;
-import dev.holdfast.replication.volume.Aside;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.storage.volume.Aside;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.protocol.Reply;
-import dev.holdfast.replication.volume.Pause;
+import dev.holdfast.storage.volume.Pause;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.guest.FreezeHook;
-import dev.holdfast.replication.volume.Pause;
+import dev.holdfast.storage.volume.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

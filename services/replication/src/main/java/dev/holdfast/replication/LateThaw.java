@@ -1,6 +1,6 @@
 package dev.holdfast.replication;
 
-import dev.holdfast.guard.qemu.GuestAgent;
+import dev.holdfast.qemu.monitor.GuestAgent;
 import java.io.IOException;
 import java.time.Duration;
 

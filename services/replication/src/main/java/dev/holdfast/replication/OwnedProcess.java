@@ -1,7 +1,7 @@
 package dev.holdfast.replication;
 
-import dev.holdfast.replication.volume.Pause;
-import dev.holdfast.replication.volume.RunningDisks;
+import dev.holdfast.storage.volume.Pause;
+import dev.holdfast.storage.volume.RunningDisks;
 import java.time.Duration;
 
 /** The processes of one run of a guest, as its replication needs them. */

@@ -2,9 +2,9 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
-import dev.holdfast.guard.qemu.MonitorDialog;
-import dev.holdfast.guard.qemu.QemuMessage;
-import dev.holdfast.replication.volume.RunningDisks;
+import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.qemu.monitor.QemuMessage;
+import dev.holdfast.storage.volume.RunningDisks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

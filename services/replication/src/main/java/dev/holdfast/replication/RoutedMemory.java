@@ -3,7 +3,7 @@ package dev.holdfast.replication;
 import dev.holdfast.core.event.GuestEvent.ReplicateFinal;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.qemu.MemoryFolder;
+import dev.holdfast.qemu.monitor.MemoryFolder;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.MemoryOffer;
 import dev.holdfast.replication.transfer.MemorySender;

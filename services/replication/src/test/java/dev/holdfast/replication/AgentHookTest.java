@@ -3,8 +3,8 @@ package dev.holdfast.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.guard.client.PauseLog;
-import dev.holdfast.guard.qemu.MachineSockets;
-import dev.holdfast.guard.qemu.QemuMessage;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.qemu.monitor.QemuMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.guest.FreezeHook;
 import dev.holdfast.core.guest.FreezeHook.OnFailure;
-import dev.holdfast.replication.volume.Pause;
-import dev.holdfast.replication.volume.SnapshotOutcome;
-import dev.holdfast.replication.volume.Store;
+import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.volume.Pause;
+import dev.holdfast.storage.volume.SnapshotOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

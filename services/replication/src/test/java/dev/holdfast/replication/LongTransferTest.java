@@ -6,7 +6,7 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.TransferUnderWay;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.replication.transfer.Progress;
-import dev.holdfast.replication.volume.Store;
+import dev.holdfast.storage.directory.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.holdfast.replication.transfer.ReceiveEvent;
 import dev.holdfast.replication.transfer.ReplicaServer;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.PipeRoute;
-import dev.holdfast.replication.volume.Store;
+import dev.holdfast.storage.directory.Store;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdfast.lab.bench;
 
-import dev.holdfast.replication.volume.StoredSnapshot;
-import dev.holdfast.replication.zfs.Zfs;
-import dev.holdfast.replication.zfs.ZfsCommand;
+import dev.holdfast.storage.volume.StoredSnapshot;
+import dev.holdfast.storage.zfs.command.Zfs;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.OutputStream;

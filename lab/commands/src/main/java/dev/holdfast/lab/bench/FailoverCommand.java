@@ -1,21 +1,21 @@
 package dev.holdfast.lab.bench;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.lab.demo.DemoCluster;
-import dev.holdfast.lab.demo.DemoGuest;
 import dev.holdfast.lab.demo.DemoSettings;
-import dev.holdfast.lab.demo.GivenData;
 import dev.holdfast.lab.demo.How;
 import dev.holdfast.lab.demo.Narrator;
 import dev.holdfast.lab.demo.Pull;
 import dev.holdfast.lab.demo.QuickProfile;
 import dev.holdfast.lab.demo.RehearsalRoom;
 import dev.holdfast.lab.demo.Verdict;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.guest.GivenData;
 import dev.holdfast.lab.power.Bmcs;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

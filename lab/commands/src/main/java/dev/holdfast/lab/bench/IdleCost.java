@@ -1,10 +1,10 @@
 package dev.holdfast.lab.bench;
 
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.LocalNode;
-import dev.holdfast.cli.local.NodeProcess;
-import dev.holdfast.cli.local.NodeProcess.Role;
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.setup.local.LocalNode;
+import dev.holdfast.setup.local.NodeProcess;
+import dev.holdfast.setup.local.NodeProcess.Role;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.io.IOException;

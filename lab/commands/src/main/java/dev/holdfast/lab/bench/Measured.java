@@ -3,7 +3,7 @@ package dev.holdfast.lab.bench;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.holdfast.lab.demo.DemoGuest;
+import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.view.output.Fields;
 import java.io.IOException;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.holdfast.audit.replay.ReplayResult;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.journal.Chain;
-import dev.holdfast.lab.demo.GivenData;
+import dev.holdfast.lab.guest.GivenData;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.simulator.journal.LongJournal;
 import dev.holdfast.view.ExitCode;

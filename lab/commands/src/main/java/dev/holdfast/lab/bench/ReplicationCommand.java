@@ -2,7 +2,7 @@ package dev.holdfast.lab.bench;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.lab.demo.ZfsPools;
-import dev.holdfast.replication.volume.StoredSnapshot;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,20 +1,20 @@
 package dev.holdfast.lab.bench;
 
-import dev.holdfast.cli.local.LocalNode;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.lab.demo.DemoCluster;
-import dev.holdfast.lab.demo.DemoGuest;
 import dev.holdfast.lab.demo.DemoSettings;
-import dev.holdfast.lab.demo.GivenData;
 import dev.holdfast.lab.demo.HangingDisk;
 import dev.holdfast.lab.demo.How;
 import dev.holdfast.lab.demo.Narrator;
 import dev.holdfast.lab.demo.Pull;
 import dev.holdfast.lab.demo.RehearsalRoom;
 import dev.holdfast.lab.demo.Soak;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.guest.GivenData;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,6 +1,6 @@
 package dev.holdfast.lab.bench;
 
-import dev.holdfast.lab.demo.DemoGuest;
+import dev.holdfast.lab.guest.DemoGuest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,9 +1,5 @@
 package dev.holdfast.lab.demo;
 
-import dev.holdfast.cli.bringup.BringUp;
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
@@ -12,6 +8,17 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.load.LoadSettings;
+import dev.holdfast.lab.roles.QuorumTask;
+import dev.holdfast.lab.roles.Role;
+import dev.holdfast.lab.roles.RoleReader;
+import dev.holdfast.lab.roles.Roles;
+import dev.holdfast.lab.roles.TopicLeaders;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Host;
@@ -357,7 +364,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     /** Removes a folder and all in it; what cannot be removed stays. */
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);

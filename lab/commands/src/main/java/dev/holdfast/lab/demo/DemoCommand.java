@@ -5,6 +5,8 @@ import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.guest.GivenData;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Json;

@@ -2,6 +2,7 @@ package dev.holdfast.lab.demo;
 
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.Locale;

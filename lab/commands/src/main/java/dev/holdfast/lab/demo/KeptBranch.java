@@ -1,6 +1,7 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.cli.demo.DatabaseGuest;
+import dev.holdfast.lab.load.LoadRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Looks into what a returned node kept of its own: the rows that never left it. */
-final class KeptBranch {
+public final class KeptBranch {
 
     private KeptBranch() {}
 
@@ -25,7 +26,7 @@ final class KeptBranch {
      * @param aside the volume that was set aside, as it is mounted
      * @throws IOException if it cannot be copied or is no database
      */
-    static BitSet rows(Path aside, String run) throws IOException {
+    public static BitSet rows(Path aside, String run) throws IOException {
         Path copy = Files.createTempDirectory("holdfast-branch-");
         try {
             copy(aside, copy);
@@ -56,7 +57,7 @@ final class KeptBranch {
     }
 
     /** Numbers of the intact rows of a run. */
-    static BitSet rows(Connection database, String run) throws SQLException {
+    public static BitSet rows(Connection database, String run) throws SQLException {
         BitSet rows = new BitSet();
         try (PreparedStatement select = database.prepareStatement(
                 "SELECT id, payload, checksum FROM load_rows WHERE run = ?")) {

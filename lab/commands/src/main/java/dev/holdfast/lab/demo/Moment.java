@@ -1,7 +1,7 @@
 package dev.holdfast.lab.demo;
 
-import dev.holdfast.cli.local.Pulled;
-import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.setup.local.Pulled;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,6 +1,8 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.audit.replay.ReplayResult;
+import dev.holdfast.lab.evidence.DoubleRunReport;
+import dev.holdfast.lab.load.Gap;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.Occurrence.Decided;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.holdfast.lab.demo;
 
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.lab.roles.Role;
 import dev.holdfast.view.output.Fields;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,13 @@
 package dev.holdfast.lab.demo;
 
-import dev.holdfast.cli.local.NodeProcess.Role;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.lab.load.LoadClient;
+import dev.holdfast.lab.load.LoadReport;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.NodeProcess.Role;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.Occurrence.Decided;
 import java.time.Duration;

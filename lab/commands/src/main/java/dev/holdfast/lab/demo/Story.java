@@ -1,7 +1,9 @@
 package dev.holdfast.lab.demo;
 
-import dev.holdfast.cli.local.Pulled;
 import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.lab.load.Gap;
+import dev.holdfast.lab.load.LoadListener;
+import dev.holdfast.setup.local.Pulled;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.Occurrence.Decided;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
 package dev.holdfast.lab.demo;
 
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.lab.roles.QuorumTask;
+import dev.holdfast.lab.roles.Role;
+import dev.holdfast.lab.roles.Roles;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.holdfast.lab.power;
 
-import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.holdfast.lab.power;
 
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;

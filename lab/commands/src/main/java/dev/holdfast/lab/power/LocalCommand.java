@@ -1,7 +1,7 @@
 package dev.holdfast.lab.power;
 
 import dev.holdfast.cli.Holdfast;
-import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.io.PrintWriter;

@@ -3,6 +3,8 @@ package dev.holdfast.lab.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.lab.roles.Role;
+import dev.holdfast.lab.roles.Roles;
 import dev.holdfast.view.output.Json;
 import java.time.Duration;
 import java.util.List;

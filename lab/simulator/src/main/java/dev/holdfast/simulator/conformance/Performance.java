@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.conformance;
 
-import dev.holdfast.core.decide.Departure;
+import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ClusterSettings;

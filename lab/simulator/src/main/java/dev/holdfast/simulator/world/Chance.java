@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Everything that is left to chance, from one seed. */
-class Chance {
+public class Chance {
 
-    static final long MILLI = 1_000_000L;
-    static final long SECOND = 1_000 * MILLI;
+    public static final long MILLI = 1_000_000L;
+    public static final long SECOND = 1_000 * MILLI;
 
     private final SplittableRandom random;
 
@@ -16,17 +16,17 @@ class Chance {
         return new Chance(0) {
 
             @Override
-            long between(long low, long high) {
+            public long between(long low, long high) {
                 return low + Math.max(0, high - low) / 2;
             }
 
             @Override
-            int below(int bound) {
+            public int below(int bound) {
                 return 0;
             }
 
             @Override
-            boolean oneIn(int times) {
+            public boolean oneIn(int times) {
                 return false;
             }
 
@@ -36,7 +36,7 @@ class Chance {
             }
 
             @Override
-            <T> T of(List<T> items) {
+            public <T> T of(List<T> items) {
                 return items.getFirst();
             }
         };
@@ -48,19 +48,19 @@ class Chance {
     }
 
     /** At least {@code low}, less than {@code high}. */
-    long between(long low, long high) {
+    public long between(long low, long high) {
         return high <= low ? low : random.nextLong(low, high);
     }
 
-    long millis(long low, long high) {
+    public long millis(long low, long high) {
         return between(low * MILLI, high * MILLI);
     }
 
-    int below(int bound) {
+    public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    boolean oneIn(int times) {
+    public boolean oneIn(int times) {
         return random.nextInt(times) == 0;
     }
 
@@ -69,7 +69,7 @@ class Chance {
         return random.nextDouble() * 2 - 1;
     }
 
-    <T> T of(List<T> items) {
+    public <T> T of(List<T> items) {
         return items.get(random.nextInt(items.size()));
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The two monotonic clocks of one machine since its boot (rule R4): one goes on while the machine is suspended, the
  * other does not. Both run at the machine's own rate.
  */
-final class Clock {
+public final class Clock {
 
     private final Scheduler scheduler;
     private double rate;
@@ -34,7 +34,7 @@ final class Clock {
     }
 
     /** What a witness calls now. */
-    Duration witness() {
+    public Duration witness() {
         return Duration.ofNanos(raw());
     }
 

@@ -9,6 +9,9 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.log.Logged;
+import dev.holdfast.simulator.world.log.Published;
+import dev.holdfast.simulator.world.log.Topic;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +21,7 @@ import java.util.List;
  * orders in one transaction. Whatever was not committed when it dies has never happened; another one goes on from
  * there on another node.
  */
-final class Decider {
+public final class Decider {
 
     private static final int MOST_AT_ONCE = 64;
 
@@ -162,7 +165,7 @@ final class Decider {
 
     // ---- reading and deciding
 
-    void wake() {
+    public void wake() {
         if (polling || host == null) {
             return;
         }

@@ -8,7 +8,7 @@ import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 
 /** A machine's guard: the product's watchdog over a table of processes that really run. */
-final class GuardProcess {
+public final class GuardProcess {
 
     /** A device does not know the lease: it is fed as if that never ended. */
     private static final Duration UNKNOWN = Duration.ofHours(1);
@@ -180,7 +180,7 @@ final class GuardProcess {
 
     // ---- guests
 
-    GuestProcesses guests() {
+    public GuestProcesses guests() {
         return guests;
     }
 

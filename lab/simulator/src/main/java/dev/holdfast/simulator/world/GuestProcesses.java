@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The processes of guests under one guard: it starts, stops and kills them, and they die with it. */
-final class GuestProcesses {
+public final class GuestProcesses {
 
     /** How long a stop is waited for. */
     private static final long PATIENCE = 2 * Chance.SECOND;
@@ -55,7 +55,7 @@ final class GuestProcesses {
         return !killing && table.isEmpty();
     }
 
-    boolean has(String guest) {
+    public boolean has(String guest) {
         return table.containsKey(guest);
     }
 
@@ -64,12 +64,12 @@ final class GuestProcesses {
         return entry != null && entry.order.epoch() == epoch;
     }
 
-    boolean runs(String guest, long epoch) {
+    public boolean runs(String guest, long epoch) {
         Entry entry = table.get(guest);
         return entry != null && entry.order.epoch() == epoch && entry.process != null;
     }
 
-    List<String> names() {
+    public List<String> names() {
         return List.copyOf(table.keySet());
     }
 
@@ -158,7 +158,7 @@ final class GuestProcesses {
     }
 
     /** A guest ends by itself; the services hear of it once nothing of it is left. */
-    boolean crash(String guest) {
+    public boolean crash(String guest) {
         return crash(guest, table.get(guest));
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.simulator.fault.Fault;
 import java.util.List;
 

@@ -8,9 +8,11 @@ import dev.holdfast.core.agent.StartRule.Verdict;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.storage.Content;
+import dev.holdfast.simulator.world.storage.Volume;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -38,7 +38,7 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /** All invariants of a run, told of everything. */
-final class Judges {
+public final class Judges {
 
     private final List<Invariant> all;
 
@@ -89,7 +89,7 @@ final class Judges {
         }
     }
 
-    void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
+    public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
         for (Invariant each : all) {
             each.appended(beat, offset, sentNanos, nowNanos);
         }
@@ -125,13 +125,13 @@ final class Judges {
         }
     }
 
-    void power(PowerStep step) {
+    public void power(PowerStep step) {
         for (Invariant each : all) {
             each.power(step);
         }
     }
 
-    void volume(VolumeChange change) {
+    public void volume(VolumeChange change) {
         for (Invariant each : all) {
             each.volume(change);
         }

@@ -8,7 +8,7 @@ import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.agent.SeenBeats;
-import dev.holdfast.core.decide.SettingsRule;
+import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
@@ -21,6 +21,11 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.LeaseStep;
+import dev.holdfast.simulator.world.log.Logged;
+import dev.holdfast.simulator.world.log.Published;
+import dev.holdfast.simulator.world.log.Reader;
+import dev.holdfast.simulator.world.power.Fencer;
+import dev.holdfast.simulator.world.storage.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +36,7 @@ import java.util.stream.Collectors;
  * One incarnation of a node's services, in the order in which the product begins it: the log read to its end, nothing
  * of before alive, the incarnation filed, the orders positioned, and only then the first beat.
  */
-final class Life extends Services {
+public final class Life extends Services {
 
     private static final long RETRY = 250 * Chance.MILLI;
     private static final int FIRST_CHECK = 3;
@@ -39,10 +44,10 @@ final class Life extends Services {
     private static final long LOOK = 100 * Chance.MILLI;
 
     final RunningGuests running = new RunningGuests();
-    final SeenBeats seen = new SeenBeats();
+    public final SeenBeats seen = new SeenBeats();
     final Reports guestReports;
-    final Reports replicaReports;
-    final Replication replication;
+    public final Reports replicaReports;
+    public final Replication replication;
     long lastArrival;
     final Orders orders;
     private final List<Reader> readers = new ArrayList<>();
@@ -70,12 +75,12 @@ final class Life extends Services {
         this.orders = new Orders(this);
     }
 
-    Incarnation incarnation() {
+    public Incarnation incarnation() {
         return incarnation;
     }
 
     /** Whether it has come to its first beat and receives replicas. */
-    boolean isAtWork() {
+    public boolean isAtWork() {
         return isAlive() && beating != null;
     }
 
@@ -417,7 +422,7 @@ final class Life extends Services {
         }
     }
 
-    boolean holdsLease() {
+    public boolean holdsLease() {
         return !stopping && beating.holdsLease();
     }
 
@@ -434,7 +439,7 @@ final class Life extends Services {
     }
 
     /** From their beginning; false if it reads none yet. */
-    boolean readPowerOrdersAgain() {
+    public boolean readPowerOrdersAgain() {
         if (powerOrders != null) {
             powerOrders.goBack(world.log.fenceCommands.end());
         }

@@ -1,12 +1,14 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.message.Message;
+import dev.holdfast.simulator.world.log.Log;
+import dev.holdfast.simulator.world.log.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
 /** What lies between one machine and the log, in both directions. */
-final class Link {
+public final class Link {
 
     private final Machine machine;
     private final World world;
@@ -28,14 +30,14 @@ final class Link {
         return in;
     }
 
-    void cut(boolean cutOut, boolean cutIn) {
+    public void cut(boolean cutOut, boolean cutIn) {
         out &= !cutOut;
         in &= !cutIn;
         world.decider.hostLost(machine);
         world.log.changed();
     }
 
-    void heal() {
+    public void heal() {
         boolean wasOut = !out;
         boolean wasIn = !in;
         out = true;
@@ -87,7 +89,7 @@ final class Link {
         }
     }
 
-    void acknowledge(Log.Sending sending, long offset) {
+    public void acknowledge(Log.Sending sending, long offset) {
         long late = world.now() < machine.slowAcksUntil ? world.chance.between(0, machine.slowAcksMost) : 0;
         world.in(world.latency(machine) + late, () -> acked(sending, offset));
     }

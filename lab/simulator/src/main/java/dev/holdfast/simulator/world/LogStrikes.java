@@ -1,6 +1,7 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.simulator.fault.Planned;
+import dev.holdfast.simulator.world.log.Topic;
 import java.util.function.BooleanSupplier;
 
 /** What goes wrong with the heartbeat log itself: records that were acknowledged are there no more. */

@@ -6,6 +6,8 @@ import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.PowerStep;
+import dev.holdfast.simulator.world.power.Supply;
+import dev.holdfast.simulator.world.storage.Disk;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,15 +17,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** One node's machine: power, clocks, disk, links, a guard, and the services' present life. */
-final class Machine {
+public final class Machine {
 
     final World world;
-    final String name;
+    public final String name;
     final boolean bareWatchdog;
-    Disk disk = new Disk();
-    final Link link;
-    final Supply supply = new Supply(this);
-    final Set<Machine> cutPeers = new HashSet<>();
+    public Disk disk = new Disk();
+    public final Link link;
+    public final Supply supply = new Supply(this);
+    public final Set<Machine> cutPeers = new HashSet<>();
 
     /** Guests of which so many more starts fail here, which may be counted together with other machines. */
     final Map<String, AtomicInteger> startsToFail = new HashMap<>();
@@ -31,23 +33,23 @@ final class Machine {
     /** Guests that do not end here when they are told to, so many times. */
     final Map<String, AtomicInteger> stopsToFail = new HashMap<>();
 
-    Clock clock;
+    public Clock clock;
     /** Of the hardware: another one may take the node's place. */
-    String id;
+    public String id;
     String bootId;
-    GuardProcess guard;
-    Life life;
-    boolean powered;
-    boolean refused;
+    public GuardProcess guard;
+    public Life life;
+    public boolean powered;
+    public boolean refused;
     /** Lost for good: nobody switches it on, but perhaps another one in its place. */
     boolean lost;
     /** Stopped in an orderly way: only a person starts it again. */
-    boolean stopped;
+    public boolean stopped;
     /** What becomes of it once it finds out that its disk went back. */
     Runnable joinsAnew = () -> { };
     /** A decision maker here can neither read nor commit. */
     boolean storeFails;
-    long suspendedUntil;
+    public long suspendedUntil;
     private int boots;
     private int ids = 1;
     private RestartPause pause;
@@ -59,24 +61,24 @@ final class Machine {
     long slowAcksUntil;
     long slowAcksMost;
     long lostAcksUntil;
-    long failingReceivesUntil;
-    long slowReceivesUntil;
-    long slowReceivesMost;
+    public long failingReceivesUntil;
+    public long slowReceivesUntil;
+    public long slowReceivesMost;
     long hangingStart;
     long hangingStop;
     int failingStarts;
-    boolean promotionCut;
+    public boolean promotionCut;
     /** What its services find of the pool of its volumes; null for none. */
-    PoolHealth pool;
+    public PoolHealth pool;
     /** Whether no snapshot of a stopped volume can be taken, as the pool cannot be read or has no room. */
-    boolean poolGivesNothing;
+    public boolean poolGivesNothing;
     long silentGuestsUntil;
     boolean refusesStarts;
     /** Guests of which its own check says that they cannot start here. */
     List<String> lacks = List.of();
     private long diskHangsUntil;
     long lateKill;
-    long agentsHangUntil;
+    public long agentsHangUntil;
     Trap trap;
     /** How often the place of the trap is passed before. */
     int trapPasses;
@@ -123,7 +125,7 @@ final class Machine {
     }
 
     /** How long its disk will still answer nothing; zero if it answers. */
-    long diskHangs() {
+    public long diskHangs() {
         return Math.max(0, diskHangsUntil - world.now());
     }
 
@@ -133,7 +135,7 @@ final class Machine {
 
     // ---- power
 
-    void powerOn() {
+    public void powerOn() {
         supply.plugged |= !lost;
         if (powered || lost || !supply.isSwitchedOn()) {
             return;
@@ -159,14 +161,14 @@ final class Machine {
     }
 
     /** Its plug is pulled, and its BMC dies too. */
-    void powerOff() {
+    public void powerOff() {
         supply.plugged = false;
         supply.bmc.forget();
         losePower(null);
     }
 
     /** @param order by which order; null if by none */
-    void losePower(FenceNode order) {
+    public void losePower(FenceNode order) {
         if (!powered) {
             return;
         }
@@ -222,7 +224,7 @@ final class Machine {
     }
 
     /** The services died where they stood. */
-    void crashServices() {
+    public void crashServices() {
         if (life == null) {
             return;
         }
@@ -252,7 +254,7 @@ final class Machine {
         }
     }
 
-    void start() {
+    public void start() {
         stopped = false;
         if (powered && life == null) {
             startLife(world.chance.millis(100, 1_000));
@@ -282,7 +284,7 @@ final class Machine {
         lost = false;
     }
 
-    boolean hearsLog() {
+    public boolean hearsLog() {
         return powered && link.carriesIn();
     }
 

@@ -4,6 +4,7 @@ import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.ReplicaCommand;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
+import dev.holdfast.simulator.world.log.Logged;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

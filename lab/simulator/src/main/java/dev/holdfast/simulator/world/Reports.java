@@ -7,11 +7,12 @@ import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.simulator.world.log.Topic;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** Files reports in order, each until the log has acknowledged it; a second copy may stand there then. */
-final class Reports {
+public final class Reports {
 
     private static final long RETRY = Chance.SECOND;
 
@@ -20,12 +21,12 @@ final class Reports {
     private final Deque<Message> waiting = new ArrayDeque<>();
     private boolean sending;
 
-    Reports(Life life, Topic topic) {
+    public Reports(Life life, Topic topic) {
         this.life = life;
         this.topic = topic;
     }
 
-    void file(Message report) {
+    public void file(Message report) {
         life.world.invariants.reported(report);
         if (isRoutine(report)) {
             life.world.noteRoutine(report::summary);

@@ -1,11 +1,11 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.decide.Departure;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.Request;
-import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.node.NonVoter;
+import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** What people ask for, at moments that could hardly be worse. */
-final class Requests {
+public final class Requests {
 
     private final World world;
     private final List<String> guests;
@@ -95,7 +95,7 @@ final class Requests {
     }
 
     /** Asks, and returns the id of the command. */
-    String ask(Request request) {
+    public String ask(Request request) {
         commands++;
         String id = prefix + commands;
         world.note(() -> "somebody asks " + request);

@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Virtual time: what is to happen, in order of its time and then of its scheduling. A binary heap over arrays, since
  * everything that happens in a simulation goes through here.
  */
-final class Scheduler {
+public final class Scheduler {
 
     private long[] times = new long[256];
     private long[] sequences = new long[256];
@@ -42,7 +42,7 @@ final class Scheduler {
         at(now + nanos, event);
     }
 
-    void at(long time, Runnable event) {
+    public void at(long time, Runnable event) {
         if (size == times.length) {
             times = Arrays.copyOf(times, size * 2);
             sequences = Arrays.copyOf(sequences, size * 2);

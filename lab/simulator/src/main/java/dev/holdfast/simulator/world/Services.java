@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The process of a node's services: it can stand still or die at any moment, and then does nothing. */
-abstract class Services {
+public abstract class Services {
 
-    final Machine machine;
-    final World world;
+    public final Machine machine;
+    public final World world;
     private boolean alive = true;
     private long pausedUntil;
     /** What waits for it to go on; null unless it stands still until it is told to go on. */
@@ -38,15 +38,15 @@ abstract class Services {
     /** Whether it is the one that its machine runs now. */
     abstract boolean isPresent();
 
-    void at(long time, Runnable event) {
+    public void at(long time, Runnable event) {
         world.scheduler.at(time, () -> run(event));
     }
 
-    void in(long nanos, Runnable event) {
+    public void in(long nanos, Runnable event) {
         at(world.now() + nanos, event);
     }
 
-    void run(Runnable event) {
+    public void run(Runnable event) {
         if (!alive) {
             return;
         }

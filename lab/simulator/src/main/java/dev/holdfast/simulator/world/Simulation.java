@@ -10,6 +10,8 @@ import dev.holdfast.simulator.invariant.AnswersInTime;
 import dev.holdfast.simulator.invariant.NothingFails;
 import dev.holdfast.simulator.invariant.Violation;
 import dev.holdfast.simulator.mutation.Parts;
+import dev.holdfast.simulator.world.power.PowerSetup;
+import dev.holdfast.simulator.world.storage.Pools;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.core.decide.Departure;
+import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.GuestSpec;
@@ -16,6 +16,8 @@ import dev.holdfast.simulator.invariant.NothingFails;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.Violation;
 import dev.holdfast.simulator.mutation.Parts;
+import dev.holdfast.simulator.world.power.PowerSetup;
+import dev.holdfast.simulator.world.power.Rack;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,6 +12,12 @@ import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
+import dev.holdfast.simulator.world.log.Log;
+import dev.holdfast.simulator.world.log.Reader;
+import dev.holdfast.simulator.world.log.Topic;
+import dev.holdfast.simulator.world.power.Rack;
+import dev.holdfast.simulator.world.storage.Content;
+import dev.holdfast.simulator.world.storage.Volume;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,21 +27,21 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Everything there is in a run, and what is physically true of it. */
-final class World {
+public final class World {
 
-    final Scheduler scheduler = new Scheduler();
-    final Chance chance;
+    public final Scheduler scheduler = new Scheduler();
+    public final Chance chance;
     /** What is left to chance about a boot: no two machines come up at one moment. */
     final Chance boots;
-    final Parts parts;
+    public final Parts parts;
     final Coverage coverage;
-    final List<Machine> machines = new ArrayList<>();
-    final Log log;
-    final Decider decider;
-    final Judges invariants;
+    public final List<Machine> machines = new ArrayList<>();
+    public final Log log;
+    public final Decider decider;
+    public final Judges invariants;
 
     /** Null in a run without power fencing. */
-    Rack rack;
+    public Rack rack;
 
     /** Whether heartbeats name the leading roles. No node hands one over when it is told to. */
     boolean namesRoles;
@@ -66,7 +72,7 @@ final class World {
         this.decider = new Decider(this);
     }
 
-    long now() {
+    public long now() {
         return scheduler.now();
     }
 
@@ -75,11 +81,11 @@ final class World {
     }
 
 
-    void in(long nanos, Runnable event) {
+    public void in(long nanos, Runnable event) {
         scheduler.in(nanos, event);
     }
 
-    Machine machine(String name) {
+    public Machine machine(String name) {
         for (Machine machine : machines) {
             if (machine.name.equals(name)) {
                 return machine;
@@ -88,7 +94,7 @@ final class World {
         throw new IllegalArgumentException("no node '" + name + "'");
     }
 
-    int connected() {
+    public int connected() {
         int connected = 0;
         for (Machine machine : machines) {
             connected += machine.isConnected() ? 1 : 0;
@@ -103,14 +109,14 @@ final class World {
     }
 
     /** One way over the network. */
-    long latency(Machine machine) {
+    public long latency(Machine machine) {
         return chance.millis(1, 8);
     }
 
     // ---- clocks
 
     /** The settings in force, as a node that begins finds them. */
-    ClusterSettings settings() {
+    public ClusterSettings settings() {
         ClusterSettings inForce = committed().settings();
         return inForce != null ? inForce : (ClusterSettings) log.settings.all().getFirst().input().body();
     }
@@ -131,15 +137,15 @@ final class World {
 
     // ---- what is noted
 
-    void struck(Fault fault) {
+    public void struck(Fault fault) {
         coverage.fault(fault.id());
     }
 
-    void rule(String name) {
+    public void rule(String name) {
         coverage.rule(name);
     }
 
-    void note(Supplier<String> what) {
+    public void note(Supplier<String> what) {
         story.tell(now(), what);
     }
 
@@ -186,7 +192,7 @@ final class World {
     }
 
     /** A guest writes to its live volume. */
-    void wrote(String guest, Machine machine) {
+    public void wrote(String guest, Machine machine) {
         Volume volume = machine.disk.volume(guest);
         volume.live = (volume.live == null ? Content.EMPTY : volume.live).written();
         newest.put(guest, volume.live);
@@ -223,7 +229,7 @@ final class World {
 
     // ---- the log
 
-    void wakeAll() {
+    public void wakeAll() {
         for (Topic topic : List.of(log.heartbeats, log.guestCommands, log.replicaCommands, log.events, log.fenceCommands)) {
             for (Reader reader : List.copyOf(topic.readers)) {
                 reader.wake();
@@ -232,7 +238,7 @@ final class World {
         decider.wake();
     }
 
-    ClusterState committed() {
+    public ClusterState committed() {
         return decider.committed();
     }
 
@@ -240,7 +246,7 @@ final class World {
         chaosEnds = time;
     }
 
-    long chaosEnds() {
+    public long chaosEnds() {
         return chaosEnds;
     }
 }

@@ -5,10 +5,10 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.GuestRemoved;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.GuestState;
 import java.util.Optional;
 

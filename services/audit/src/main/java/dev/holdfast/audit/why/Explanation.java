@@ -1,6 +1,6 @@
 package dev.holdfast.audit.why;
 
-import dev.holdfast.core.decide.WhyNot;
+import dev.holdfast.core.decide.placement.WhyNot;
 import java.util.List;
 
 /**

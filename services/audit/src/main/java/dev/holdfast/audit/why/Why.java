@@ -2,7 +2,7 @@ package dev.holdfast.audit.why;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.core.decide.StorageNames;
-import dev.holdfast.core.decide.WhyNot;
+import dev.holdfast.core.decide.placement.WhyNot;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;

@@ -10,10 +10,10 @@ import dev.holdfast.backup.restic.ResticSnapshot;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.replication.volume.Failure;
-import dev.holdfast.replication.volume.ReadableSnapshot;
-import dev.holdfast.replication.volume.RestoredFolder;
-import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.storage.restore.RestoredFolder;
+import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.ReadableSnapshot;
+import dev.holdfast.storage.volume.SnapshotDamaged;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -117,7 +117,7 @@ public final class Archive {
         String parent = hasParent.get() && !job.thorough() ? job.parent() : null;
         repository.removeSharedLocks();
         try {
-            Making.Made made = new Making(repository, guest, source, job, progress)
+            BackupJob.Made made = new BackupJob(repository, guest, source, job, progress)
                     .run(work.resolve("making").resolve(guest), parent);
             Repository.Summary summary = made.summary();
             return new Backup(
@@ -136,7 +136,7 @@ public final class Archive {
                     summary.remarks());
         } catch (IOException unreadable) {
             endIfInterrupted();
-            throw Making.unreadable(guest, describe(unreadable));
+            throw BackupJob.unreadable(guest, describe(unreadable));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.holdfast.backup.archive;
 
 import dev.holdfast.backup.Progress;
-import dev.holdfast.replication.volume.ManifestFile.Counts;
-import dev.holdfast.replication.volume.ReadableSnapshot;
-import dev.holdfast.replication.volume.ThinFile;
+import dev.holdfast.storage.manifest.ManifestFile.Counts;
+import dev.holdfast.storage.restore.ThinFile;
+import dev.holdfast.storage.volume.ReadableSnapshot;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileVisitResult;

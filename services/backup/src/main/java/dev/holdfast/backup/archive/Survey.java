@@ -2,9 +2,9 @@ package dev.holdfast.backup.archive;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.restic.Repository;
-import dev.holdfast.replication.volume.ManifestFile.Counts;
-import dev.holdfast.replication.volume.ReadableSnapshot.Layout;
-import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.storage.manifest.ManifestFile.Counts;
+import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
+import dev.holdfast.storage.volume.SnapshotDamaged;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.holdfast.backup.proof;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
-import dev.holdfast.recovery.machine.MachineCopy;
+import dev.holdfast.qemu.command.MachineCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,10 +2,10 @@ package dev.holdfast.backup.proof;
 
 import dev.holdfast.backup.Progress;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.guard.process.Account;
-import dev.holdfast.guard.process.AccountLookup;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.recovery.machine.MachineProgram;
+import dev.holdfast.host.process.Account;
+import dev.holdfast.host.process.AccountLookup;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.qemu.command.MachineProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,9 +1,9 @@
 package dev.holdfast.backup.proof;
 
-import dev.holdfast.guard.process.Markers;
-import dev.holdfast.guard.process.ParentBound;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessTable;
+import dev.holdfast.host.process.Markers;
+import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessTable;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,7 +1,7 @@
 package dev.holdfast.backup.proof;
 
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.guard.SmallJvm;
+import dev.holdfast.host.process.SmallJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

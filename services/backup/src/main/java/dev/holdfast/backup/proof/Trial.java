@@ -2,7 +2,7 @@ package dev.holdfast.backup.proof;
 
 import dev.holdfast.backup.Progress;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.guard.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -169,7 +169,7 @@ final class Trial {
                             + (elapsed.toMinutes() == 0 ? "" : " (" + elapsed.toMinutes() + " min)"),
                     0,
                     0);
-            return switch (Patience.after(
+            return switch (StartupDeadline.after(
                     elapsed, usage.waited(), copy.spec().probe().timing().startWithin())) {
                 case WAIT -> Optional.empty();
                 case SILENT -> Optional.of(transcript.silent());

@@ -1,6 +1,6 @@
 package dev.holdfast.backup.proof;
 
-import dev.holdfast.guard.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessEntry;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

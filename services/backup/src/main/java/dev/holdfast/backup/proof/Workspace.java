@@ -1,10 +1,10 @@
 package dev.holdfast.backup.proof;
 
-import dev.holdfast.guard.process.ControlGroup;
-import dev.holdfast.guard.process.Markers;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.guard.process.ProcessTable;
+import dev.holdfast.host.process.ControlGroup;
+import dev.holdfast.host.process.Markers;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -86,7 +86,7 @@ final class Diagnosis {
                                 + "). Check the target with: holdfast backup target check " + trouble.target()));
     }
 
-    private Optional<BackupException> ofConnection(Remarks.Line line) {
+    private Optional<BackupException> ofConnection(ResticStderr.Line line) {
         if (has(line, "connection refused")) {
             return Optional.of(trouble.refused());
         }
@@ -106,7 +106,7 @@ final class Diagnosis {
                 : Optional.empty();
     }
 
-    private Optional<BackupException> ofStorage(Remarks.Line line) {
+    private Optional<BackupException> ofStorage(ResticStderr.Line line) {
         if (has(line, "no space left on device|disk quota exceeded")) {
             // A server's words never come through, so such a line is about a folder of this machine.
             return Optional.of(
@@ -135,7 +135,7 @@ final class Diagnosis {
         return has(line, DAMAGE) ? Optional.of(trouble.damaged(repository, line.shown())) : Optional.empty();
     }
 
-    private static BackupException noRoomHere(Remarks.Line line) {
+    private static BackupException noRoomHere(ResticStderr.Line line) {
         return new BackupException(
                 Kind.OTHER, "A disk of this machine is full (" + line + "). Make room there, then try again");
     }
@@ -152,11 +152,11 @@ final class Diagnosis {
     private Optional<String> line(String pattern) {
         return ending.remarks().stream()
                 .filter(line -> has(line, pattern))
-                .map(Remarks.Line::shown)
+                .map(ResticStderr.Line::shown)
                 .findFirst();
     }
 
-    private static boolean has(Remarks.Line line, String pattern) {
+    private static boolean has(ResticStderr.Line line, String pattern) {
         return Pattern.compile(pattern).matcher(line.written()).find();
     }
 }

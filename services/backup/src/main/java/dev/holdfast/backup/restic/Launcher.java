@@ -5,7 +5,7 @@ import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetAddress;
 import dev.holdfast.core.backup.BackupFailure.Kind;
-import dev.holdfast.guard.process.ParentBound;
+import dev.holdfast.host.process.ParentBound;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -25,14 +25,14 @@ final class Run {
      * @param remarks from stderr
      * @param cut why the source gave no whole stream; null if it is not to blame
      */
-    record Ending(int code, Watch.Verdict verdict, List<Remarks.Line> remarks, String cut) {
+    record Ending(int code, Watch.Verdict verdict, List<ResticStderr.Line> remarks, String cut) {
 
         boolean isGood() {
             return code == 0 && verdict == Watch.Verdict.WORKING;
         }
 
         List<String> shown() {
-            return remarks.stream().map(Remarks.Line::shown).toList();
+            return remarks.stream().map(ResticStderr.Line::shown).toList();
         }
     }
 
@@ -44,7 +44,7 @@ final class Run {
     private final Call call;
     private final RunOptions options;
     private final Watch watch;
-    private final Remarks remarks;
+    private final ResticStderr remarks;
     private final long startNanos = System.nanoTime();
     private final AtomicLong printed = new AtomicLong();
     private volatile boolean waitsForReader;
@@ -56,7 +56,7 @@ final class Run {
         this.call = call;
         this.options = target.options();
         this.watch = new Watch(options);
-        this.remarks = new Remarks(target);
+        this.remarks = new ResticStderr(target);
     }
 
     /** @throws IOException if the call's output failed */

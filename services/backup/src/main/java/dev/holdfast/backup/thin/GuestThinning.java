@@ -37,7 +37,7 @@ final class GuestThinning {
     private final Consumer<String> progress;
 
     private List<Arrival> arrivals = List.of();
-    private Map<String, Fate> fates = Map.of();
+    private Map<String, RetentionDecision> fates = Map.of();
     private Listed listed = Listed.NOT_ASKED;
     private Instant now;
 
@@ -176,7 +176,7 @@ final class GuestThinning {
     }
 
     private boolean isToGo(Arrival snapshot) {
-        return fate(snapshot) == Fate.REMOVE
+        return fate(snapshot) == RetentionDecision.REMOVE
                 || (!isKnown(snapshot)
                         && settings.removeUnknown().contains(name())
                         && !ThinningRule.isRecent(snapshot, now));
@@ -186,8 +186,8 @@ final class GuestThinning {
         return known.backups().containsKey(snapshot.id());
     }
 
-    private Fate fate(Arrival snapshot) {
-        return fates.getOrDefault(snapshot.id(), Fate.UNKNOWN);
+    private RetentionDecision fate(Arrival snapshot) {
+        return fates.getOrDefault(snapshot.id(), RetentionDecision.UNKNOWN);
     }
 
     private Stream<Arrival> shown() {

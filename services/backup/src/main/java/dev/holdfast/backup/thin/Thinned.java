@@ -31,7 +31,7 @@ public record Thinned(String guest, Outcome outcome, String reason, List<Snapsho
      *
      * @param removed whether it is gone; when checking, whether it would go
      */
-    public record Snapshot(String id, Instant arrived, Fate fate, boolean removed) {}
+    public record Snapshot(String id, Instant arrived, RetentionDecision fate, boolean removed) {}
 
     public Thinned {
         snapshots = List.copyOf(snapshots);
@@ -40,7 +40,7 @@ public record Thinned(String guest, Outcome outcome, String reason, List<Snapsho
     /** Backups that the log knows and that stay. */
     public List<Snapshot> kept() {
         return snapshots.stream()
-                .filter(each -> !each.removed() && each.fate() != Fate.UNKNOWN)
+                .filter(each -> !each.removed() && each.fate() != RetentionDecision.UNKNOWN)
                 .toList();
     }
 
@@ -51,7 +51,7 @@ public record Thinned(String guest, Outcome outcome, String reason, List<Snapsho
     /** Snapshots that the log does not know and that stay. */
     public List<Snapshot> unknown() {
         return snapshots.stream()
-                .filter(each -> !each.removed() && each.fate() == Fate.UNKNOWN)
+                .filter(each -> !each.removed() && each.fate() == RetentionDecision.UNKNOWN)
                 .toList();
     }
 }

@@ -42,7 +42,7 @@ public final class ThinningRule {
     private final Instant now;
     private final Instant keepFrom;
     private final List<Arrival> backups;
-    private final Map<String, Fate> fates = new LinkedHashMap<>();
+    private final Map<String, RetentionDecision> fates = new LinkedHashMap<>();
 
     private ThinningRule(List<Arrival> arrivals, Known known, Instant now) {
         this.known = known;
@@ -50,7 +50,7 @@ public final class ThinningRule {
         List<Arrival> sorted = arrivals.stream()
                 .sorted(Comparator.comparing(Arrival::at).thenComparing(Arrival::id))
                 .toList();
-        sorted.forEach(each -> fates.put(each.id(), verdict(each) == null ? Fate.UNKNOWN : Fate.REMOVE));
+        sorted.forEach(each -> fates.put(each.id(), verdict(each) == null ? RetentionDecision.UNKNOWN : RetentionDecision.REMOVE));
         backups = sorted.stream().filter(each -> verdict(each) != null).toList();
         keepFrom = newest(backups, each -> !isRecent(each, now))
                 .map(each -> each.at().plus(AGEING))
@@ -59,10 +59,10 @@ public final class ThinningRule {
     }
 
     /** The fate of each snapshot by its id, oldest first. Days, weeks from Monday and months are those of UTC. */
-    public static Map<String, Fate> fates(List<Arrival> arrivals, Known known, Instant now) {
-        Map<String, Fate> fates = new ThinningRule(arrivals, known, now).decide();
+    public static Map<String, RetentionDecision> fates(List<Arrival> arrivals, Known known, Instant now) {
+        Map<String, RetentionDecision> fates = new ThinningRule(arrivals, known, now).decide();
         List<Arrival> byLog = arrivals.stream().map(each -> byLog(each, known)).toList();
-        new ThinningRule(byLog, known, now).decide().forEach((id, fate) -> fates.replace(id, Fate.REMOVE, fate));
+        new ThinningRule(byLog, known, now).decide().forEach((id, fate) -> fates.replace(id, RetentionDecision.REMOVE, fate));
         return fates;
     }
 
@@ -78,23 +78,23 @@ public final class ThinningRule {
         return !arrival.at().isBefore(now.minus(RECENT));
     }
 
-    private Map<String, Fate> decide() {
-        newest(backups, this::isProven).ifPresent(it -> keep(it, Fate.NEWEST_PROVEN));
-        newest(backups, any -> true).ifPresent(it -> keep(it, Fate.NEWEST));
-        newest(backups, this::hasNotFailed).ifPresent(it -> keep(it, Fate.NEWEST));
-        backups.stream().filter(it -> isRecent(it, now)).forEach(it -> keep(it, Fate.RECENT));
-        keepOneOfEach(TemporalAdjusters.lastDayOfMonth(), known.keep().monthly(), Fate.MONTHLY);
+    private Map<String, RetentionDecision> decide() {
+        newest(backups, this::isProven).ifPresent(it -> keep(it, RetentionDecision.NEWEST_PROVEN));
+        newest(backups, any -> true).ifPresent(it -> keep(it, RetentionDecision.NEWEST));
+        newest(backups, this::hasNotFailed).ifPresent(it -> keep(it, RetentionDecision.NEWEST));
+        backups.stream().filter(it -> isRecent(it, now)).forEach(it -> keep(it, RetentionDecision.RECENT));
+        keepOneOfEach(TemporalAdjusters.lastDayOfMonth(), known.keep().monthly(), RetentionDecision.MONTHLY);
         keepOneOfEach(
-                TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), Fate.WEEKLY);
-        keepOneOfEach(day -> day, known.keep().daily(), Fate.DAILY);
+                TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY), known.keep().weekly(), RetentionDecision.WEEKLY);
+        keepOneOfEach(day -> day, known.keep().daily(), RetentionDecision.DAILY);
         Set<String> alone = aloneInTheirNight();
         backups.stream()
                 .filter(it -> alone.contains(it.id()) && hasNotFailed(it))
-                .forEach(it -> keep(it, Fate.DAILY));
+                .forEach(it -> keep(it, RetentionDecision.DAILY));
         backups.stream()
                 .filter(it -> known.requested().contains(it.id()))
                 .filter(it -> it.at().isAfter(keepFrom.minus(known.keep().daily())))
-                .forEach(it -> keep(it, Fate.REQUESTED));
+                .forEach(it -> keep(it, RetentionDecision.REQUESTED));
         return fates;
     }
 
@@ -119,7 +119,7 @@ public final class ThinningRule {
     }
 
     /** A period counts as a whole until its end is that long ago, so that its choice does not change while it expires. */
-    private void keepOneOfEach(TemporalAdjuster lastDay, Duration within, Fate why) {
+    private void keepOneOfEach(TemporalAdjuster lastDay, Duration within, RetentionDecision why) {
         if (within.isZero()) {
             return;
         }
@@ -146,8 +146,8 @@ public final class ThinningRule {
         return oldestFirst.reversed().stream().filter(wanted).findFirst();
     }
 
-    private void keep(Arrival backup, Fate why) {
-        fates.replace(backup.id(), Fate.REMOVE, why);
+    private void keep(Arrival backup, RetentionDecision why) {
+        fates.replace(backup.id(), RetentionDecision.REMOVE, why);
     }
 
     private boolean isProven(Arrival backup) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.backup.BackupFailure.Kind;
-import dev.holdfast.replication.volume.ManifestFile.Counts;
-import dev.holdfast.replication.volume.ReadableSnapshot.Layout;
-import dev.holdfast.replication.volume.SnapshotDamaged;
+import dev.holdfast.storage.manifest.ManifestFile.Counts;
+import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
+import dev.holdfast.storage.volume.SnapshotDamaged;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.backup.Progress;
-import dev.holdfast.replication.volume.ReadableSnapshot.Layout;
+import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

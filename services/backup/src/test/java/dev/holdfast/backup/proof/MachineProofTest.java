@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.recovery.machine.QemuProgram;
+import dev.holdfast.qemu.command.QemuProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

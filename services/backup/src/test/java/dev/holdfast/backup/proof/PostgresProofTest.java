@@ -7,7 +7,7 @@ import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.host.process.NativeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

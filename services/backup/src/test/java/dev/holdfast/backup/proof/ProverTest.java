@@ -225,13 +225,13 @@ class ProverTest {
     void aStarvedCopyGetsMoreTimeAndNeverFails() {
         Duration minute = Duration.ofMinutes(1);
 
-        assertThat(Patience.after(minute, Duration.ZERO, minute)).isEqualTo(Patience.SILENT);
-        assertThat(Patience.after(minute.multipliedBy(3), Duration.ofSeconds(121), minute))
-                .isEqualTo(Patience.WAIT);
-        assertThat(Patience.after(minute.multipliedBy(3), Duration.ofSeconds(120), minute))
-                .isEqualTo(Patience.SILENT);
-        assertThat(Patience.after(minute.multipliedBy(4), Duration.ofSeconds(181), minute))
-                .isEqualTo(Patience.STARVED);
+        assertThat(StartupDeadline.after(minute, Duration.ZERO, minute)).isEqualTo(StartupDeadline.SILENT);
+        assertThat(StartupDeadline.after(minute.multipliedBy(3), Duration.ofSeconds(121), minute))
+                .isEqualTo(StartupDeadline.WAIT);
+        assertThat(StartupDeadline.after(minute.multipliedBy(3), Duration.ofSeconds(120), minute))
+                .isEqualTo(StartupDeadline.SILENT);
+        assertThat(StartupDeadline.after(minute.multipliedBy(4), Duration.ofSeconds(181), minute))
+                .isEqualTo(StartupDeadline.STARVED);
     }
 
     @Test

@@ -62,7 +62,7 @@ class ThinningRuleTest {
 
         assertThat(kept(BackupKeep.DEFAULT, NOW)).isEqualTo(good);
         assertThat(fates(BackupKeep.DEFAULT, NOW).values())
-                .filteredOn(Fate.UNKNOWN::equals)
+                .filteredOn(RetentionDecision.UNKNOWN::equals)
                 .hasSize(730);
     }
 
@@ -102,7 +102,7 @@ class ThinningRuleTest {
         add("2025-12-06T02:00:00Z", FAILED);
 
         assertThat(fates(NOTHING, NOW).values())
-                .containsExactly(Fate.REMOVE, Fate.NEWEST_PROVEN, Fate.REMOVE, Fate.NEWEST, Fate.REMOVE, Fate.NEWEST);
+                .containsExactly(RetentionDecision.REMOVE, RetentionDecision.NEWEST_PROVEN, RetentionDecision.REMOVE, RetentionDecision.NEWEST, RetentionDecision.REMOVE, RetentionDecision.NEWEST);
     }
 
     @Test
@@ -114,9 +114,9 @@ class ThinningRuleTest {
         requested.addAll(List.of(old, beforeAChange));
 
         assertThat(fates(BackupKeep.DEFAULT, NOW))
-                .containsEntry(old, Fate.REMOVE)
-                .containsEntry(beforeAChange, Fate.REQUESTED)
-                .containsEntry(unasked, Fate.REMOVE);
+                .containsEntry(old, RetentionDecision.REMOVE)
+                .containsEntry(beforeAChange, RetentionDecision.REQUESTED)
+                .containsEntry(unasked, RetentionDecision.REMOVE);
     }
 
     @Test
@@ -128,7 +128,7 @@ class ThinningRuleTest {
         add("2026-06-01T00:01:00Z", NOT_PROVEN);
 
         assertThat(fates(NOTHING, NOW).values())
-                .containsExactly(Fate.REMOVE, Fate.RECENT, Fate.RECENT, Fate.RECENT, Fate.NEWEST);
+                .containsExactly(RetentionDecision.REMOVE, RetentionDecision.RECENT, RetentionDecision.RECENT, RetentionDecision.RECENT, RetentionDecision.NEWEST);
     }
 
     @Test
@@ -228,13 +228,13 @@ class ThinningRuleTest {
         return at.toString();
     }
 
-    private Map<String, Fate> fates(BackupKeep keep, Instant now) {
+    private Map<String, RetentionDecision> fates(BackupKeep keep, Instant now) {
         return ThinningRule.fates(arrivals, new Known(keep, log, made, requested), now);
     }
 
     private List<String> kept(BackupKeep keep, Instant now) {
         return fates(keep, now).entrySet().stream()
-                .filter(each -> each.getValue() != Fate.REMOVE && each.getValue() != Fate.UNKNOWN)
+                .filter(each -> each.getValue() != RetentionDecision.REMOVE && each.getValue() != RetentionDecision.UNKNOWN)
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.access;
 
-import dev.holdfast.cli.security.AccessLog;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.read.ClusterAccess;
 

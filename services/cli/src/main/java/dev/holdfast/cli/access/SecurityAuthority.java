@@ -1,8 +1,8 @@
 package dev.holdfast.cli.access;
 
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.AuthorityRenewal;
 import dev.holdfast.cli.verb.Group;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.AuthorityRenewal;
 import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.access;
 
-import dev.holdfast.cli.security.AccessLog;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.time.Duration;

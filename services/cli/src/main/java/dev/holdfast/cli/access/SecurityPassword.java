@@ -1,11 +1,11 @@
 package dev.holdfast.cli.access;
 
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.People;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.People;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

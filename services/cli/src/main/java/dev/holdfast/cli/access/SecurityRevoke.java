@@ -1,11 +1,11 @@
 package dev.holdfast.cli.access;
 
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.Attempt;
-import dev.holdfast.cli.security.ShutOut;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cluster.security.Authority;
 import dev.holdfast.messaging.security.NodeCertificate;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.Attempt;
+import dev.holdfast.operations.security.ShutOut;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;

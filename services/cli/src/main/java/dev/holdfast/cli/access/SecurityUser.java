@@ -1,14 +1,14 @@
 package dev.holdfast.cli.access;
 
-import dev.holdfast.cli.bringup.Users;
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.Attempt;
-import dev.holdfast.cli.security.People;
 import dev.holdfast.cli.verb.Group;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.Role;
+import dev.holdfast.operations.bringup.Users;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.Attempt;
+import dev.holdfast.operations.security.People;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;

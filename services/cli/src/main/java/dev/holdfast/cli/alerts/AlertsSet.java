@@ -1,10 +1,11 @@
 package dev.holdfast.cli.alerts;
 
-import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.alerts.Installation;
+import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;

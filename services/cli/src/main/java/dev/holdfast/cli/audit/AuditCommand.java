@@ -6,6 +6,8 @@ import dev.holdfast.audit.check.Signature;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.audit.Keys;
+import dev.holdfast.operations.audit.SignatureFile;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;

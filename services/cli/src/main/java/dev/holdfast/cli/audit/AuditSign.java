@@ -6,6 +6,8 @@ import dev.holdfast.audit.check.NodeSignatures;
 import dev.holdfast.audit.check.Signature;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.encoding.journal.Chain;
+import dev.holdfast.operations.audit.Keys;
+import dev.holdfast.operations.audit.SignatureFile;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;

@@ -6,7 +6,7 @@ import dev.holdfast.audit.why.Told;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.decide.WhyNot;
+import dev.holdfast.core.decide.placement.WhyNot;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;

@@ -1,9 +1,10 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.BackupException;
-import dev.holdfast.cli.restore.Chosen;
-import dev.holdfast.cli.restore.OneFile;
-import dev.holdfast.cli.restore.PathInBackup;
+import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.restore.Chosen;
+import dev.holdfast.operations.restore.OneFile;
+import dev.holdfast.operations.restore.PathInBackup;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Size;

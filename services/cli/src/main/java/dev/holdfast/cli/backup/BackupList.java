@@ -10,6 +10,8 @@ import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.backup.BackupRow;
+import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLedger;

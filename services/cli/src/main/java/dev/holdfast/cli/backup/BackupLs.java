@@ -2,10 +2,11 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.archive.Archive;
-import dev.holdfast.cli.restore.Choice;
-import dev.holdfast.cli.restore.Chosen;
-import dev.holdfast.cli.restore.PathInBackup;
 import dev.holdfast.core.backup.Backup;
+import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.restore.Choice;
+import dev.holdfast.operations.restore.Chosen;
+import dev.holdfast.operations.restore.PathInBackup;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupText;

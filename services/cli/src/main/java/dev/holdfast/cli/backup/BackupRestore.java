@@ -3,21 +3,22 @@ package dev.holdfast.cli.backup;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cli.guest.FirstStart;
-import dev.holdfast.cli.imports.TargetNode;
-import dev.holdfast.cli.restore.Beside;
-import dev.holdfast.cli.restore.Chosen;
-import dev.holdfast.cli.restore.Comeback;
-import dev.holdfast.cli.restore.Comebacks;
-import dev.holdfast.cli.restore.InPlace;
 import dev.holdfast.cli.restore.LoggedCluster;
-import dev.holdfast.cli.restore.OldClusterQuestion;
-import dev.holdfast.cli.restore.Site;
-import dev.holdfast.cli.restore.ToFolder;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.operations.restore.Chosen;
+import dev.holdfast.operations.restore.DisasterRestore;
+import dev.holdfast.operations.restore.DisasterRestores;
+import dev.holdfast.operations.restore.InPlace;
+import dev.holdfast.operations.restore.OldClusterQuestion;
+import dev.holdfast.operations.restore.RestoreAsNewGuest;
+import dev.holdfast.operations.restore.RestoreSite;
+import dev.holdfast.operations.restore.ToFolder;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
@@ -173,10 +174,10 @@ final class BackupRestore extends BackupReading {
             TargetNode here = TargetNode.find(data(), node == null && replace ? nodeWithData(present) : node);
             Operator operator = change.operator(access);
             FirstStart start = new FirstStart(access, operator, config().reach(), here, screen());
-            Site site = new Site(new LoggedCluster(reader, operator, start), config(), here, screen(), this::fetch);
+            RestoreSite site = new RestoreSite(new LoggedCluster(reader, operator, start), config(), here, screen(), this::fetch);
             try (BackupTargetAccess at = open(guest)) {
                 if (as != null) {
-                    new Beside(site, as, address, assignments)
+                    new RestoreAsNewGuest(site, as, address, assignments)
                             .run(choose(at, guest, wish()), check)
                             .show(screen());
                 } else if (replace) {
@@ -215,7 +216,7 @@ final class BackupRestore extends BackupReading {
         return present.lastWriter().node();
     }
 
-    private int bringBack(Site site, BackupTargetAccess at) throws BackupException, IOException, InterruptedException {
+    private int bringBack(RestoreSite site, BackupTargetAccess at) throws BackupException, IOException, InterruptedException {
         String target = at.target().name();
         if (!TargetFile.namesOn(new NodeFolder(site.node().volumes().getParent()))
                 .contains(target)) {
@@ -223,8 +224,8 @@ final class BackupRestore extends BackupReading {
                             "warning: node %s has no target %s, so backups cannot go on. Run './holdfast backup target set FILE'"
                                     .formatted(site.node().name(), target));
         }
-        Comebacks comebacks = new Comebacks(
-                new Comeback(site, target, assignments),
+        DisasterRestores comebacks = new DisasterRestores(
+                new DisasterRestore(site, target, assignments),
                 screen(),
                 (name, wish) -> all ? chooseIn(at, name, wish) : choose(at, name, wish),
                 new OldClusterQuestion(oldClusterIsGone)::require);

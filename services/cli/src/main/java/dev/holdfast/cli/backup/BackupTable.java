@@ -2,12 +2,13 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.archive.Archive;
-import dev.holdfast.cli.backup.BackupRow.Known;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.operations.backup.BackupRow;
+import dev.holdfast.operations.backup.BackupRow.Known;
 import dev.holdfast.view.backup.BackupLedger.Entry;
 import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.output.Listing;

@@ -1,6 +1,8 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.backup.BackupTargetNodes;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;

@@ -1,7 +1,8 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.cli.backup.BackupTargetNodes.Installed;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.backup.BackupTargetNodes;
+import dev.holdfast.operations.backup.BackupTargetNodes.Installed;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;

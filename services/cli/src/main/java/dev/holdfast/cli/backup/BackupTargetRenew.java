@@ -2,6 +2,7 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

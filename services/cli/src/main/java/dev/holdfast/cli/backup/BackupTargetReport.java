@@ -5,6 +5,7 @@ import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetServer;
 import dev.holdfast.core.backup.TargetFacts;
+import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;

@@ -1,15 +1,17 @@
 package dev.holdfast.cli.backup;
 
+import dev.holdfast.alerts.ReceiversFile;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.backup.TargetFacts;
-import dev.holdfast.node.alerts.ReceiversFile;
+import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.backup.BackupTargetNodes;
+import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import dev.holdfast.backup.thin.Thinned.Outcome;
 import dev.holdfast.backup.thin.Thinning;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.backup.KnownBackups;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLedger;

@@ -8,6 +8,7 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.encoding.Received;
+import dev.holdfast.operations.backup.FollowedRequest;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;

@@ -1,5 +1,7 @@
 package dev.holdfast.cli.doctor;
 
+import dev.holdfast.operations.doctor.Check;
+import dev.holdfast.operations.doctor.Verdict;
 import dev.holdfast.view.output.Paragraph;
 import dev.holdfast.view.output.Wording;
 import java.util.ArrayList;

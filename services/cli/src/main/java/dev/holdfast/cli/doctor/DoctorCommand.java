@@ -2,6 +2,9 @@ package dev.holdfast.cli.doctor;
 
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.doctor.Check;
+import dev.holdfast.operations.doctor.Examination;
+import dev.holdfast.operations.doctor.Verdict;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.OutputFormat;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.drill;
 
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.decide.GapRules;
+import dev.holdfast.core.decide.membership.GapRules;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.Timing;

@@ -1,16 +1,18 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.Addresses;
-import dev.holdfast.core.decide.GapRules;
+import dev.holdfast.core.decide.membership.GapRules;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.roles.GapState;
 import dev.holdfast.core.roles.VoterLoss;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.drill.Stage;
+import dev.holdfast.setup.drill.LossRehearsal;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;

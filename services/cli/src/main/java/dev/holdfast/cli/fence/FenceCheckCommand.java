@@ -1,12 +1,14 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.fence.CheckRound;
+import dev.holdfast.operations.fence.NearMisses;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.fence.LevelLines;
 import dev.holdfast.view.fence.LevelRow;

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.local.NodeHere;
+import dev.holdfast.alerts.ReceiversFile;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.FenceSecrets;
-import dev.holdfast.node.alerts.ReceiversFile;
+import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

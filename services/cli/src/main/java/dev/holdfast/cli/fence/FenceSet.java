@@ -3,11 +3,13 @@ package dev.holdfast.cli.fence;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Ports;
-import dev.holdfast.core.decide.SettingsRule;
+import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.recovery.spec.FencingFile;
+import dev.holdfast.fencing.file.FencingFile;
+import dev.holdfast.operations.fence.FencePrerequisites;
+import dev.holdfast.operations.fence.LevelChanges;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.fence.PowerWords;
@@ -64,7 +66,7 @@ public final class FenceSet extends FenceVerb {
                 return refused(file.problems(), ExitCode.USAGE);
             }
             ClusterSettings next = present.nextWithFencing(file.settings().get(), change.who(), change.why());
-            List<Equipment> nodes = equipment(next);
+            List<FencePrerequisites> nodes = equipment(next);
             nodes.forEach(node -> node.agents().forEach(file::check));
             List<String> problems = new ArrayList<>(file.problems());
             nodes.forEach(node -> problems.addAll(lacks(node, state)));
@@ -80,13 +82,13 @@ public final class FenceSet extends FenceVerb {
         }
     }
 
-    private List<Equipment> equipment(ClusterSettings next) {
+    private List<FencePrerequisites> equipment(ClusterSettings next) {
         screen().progress("Asking " + String.join(", ", next.nodes()) + " for their fence agents and secrets.");
         ClusterConfig config = config().with(next.nonVoters());
         try (NodeHttp http = new NodeHttp()) {
-            List<CompletableFuture<Equipment>> asked = next.nodes().stream()
+            List<CompletableFuture<FencePrerequisites>> asked = next.nodes().stream()
                     .map(node -> CompletableFuture.supplyAsync(
-                            () -> Equipment.of(
+                            () -> FencePrerequisites.of(
                                     node, next.fencing(), route -> http.get(config.addressOf(node), route, ANSWER)),
                             Thread::startVirtualThread))
                     .toList();
@@ -95,7 +97,7 @@ public final class FenceSet extends FenceVerb {
     }
 
     /** A node that is down must not keep its own level from being repaired. */
-    private List<String> lacks(Equipment node, ClusterState state) {
+    private List<String> lacks(FencePrerequisites node, ClusterState state) {
         if (node.answers()) {
             return node.lacks();
         }

@@ -1,7 +1,5 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.local.NodeHere;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.fence.FenceLevel;
@@ -9,7 +7,10 @@ import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.recovery.spec.FencingFile;
+import dev.holdfast.fencing.file.FencingFile;
+import dev.holdfast.operations.fence.FollowedPower;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Occurrence;

@@ -1,13 +1,13 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.core.decide.SeenRule;
+import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

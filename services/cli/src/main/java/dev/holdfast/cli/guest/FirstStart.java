@@ -1,7 +1,5 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.imports.TargetNode;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cluster.config.Reach;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.event.PlainReason;
@@ -10,6 +8,10 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.GuestAddresses;
+import dev.holdfast.operations.guest.SpecEdit;
+import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.ClusterAccess;

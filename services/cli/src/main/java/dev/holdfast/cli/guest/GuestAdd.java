@@ -1,17 +1,22 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.imports.TargetNode;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.decide.GuestLinks;
 import dev.holdfast.core.decide.StorageNames;
+import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.node.staging.StagedVolume;
-import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.operations.guest.FailoverWarning;
+import dev.holdfast.operations.guest.GuestAddresses;
+import dev.holdfast.operations.guest.LeftData;
+import dev.holdfast.operations.guest.SpecText;
+import dev.holdfast.operations.guest.VolumeLimits;
+import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.spec.GuestSpecFile;
+import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,9 +1,5 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.console.RunningMachine;
-import dev.holdfast.cli.console.ScreenRelay;
-import dev.holdfast.cli.console.SerialLine;
-import dev.holdfast.cli.verb.KnownGuest;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterFolder;
@@ -11,7 +7,11 @@ import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.guard.qemu.MachineSockets;
+import dev.holdfast.operations.request.KnownGuest;
+import dev.holdfast.operations.terminal.RunningMachine;
+import dev.holdfast.operations.terminal.ScreenRelay;
+import dev.holdfast.operations.terminal.SerialLine;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;

@@ -1,16 +1,18 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.imports.Draft;
-import dev.holdfast.cli.imports.GuestText;
-import dev.holdfast.cli.imports.ImageFormat;
-import dev.holdfast.cli.imports.Importer;
-import dev.holdfast.cli.imports.TargetNode;
-import dev.holdfast.cli.imports.Wishes;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.node.staging.StagedVolume;
-import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.operations.guest.SpecText;
+import dev.holdfast.operations.guest.VolumeLimits;
+import dev.holdfast.operations.imports.Draft;
+import dev.holdfast.operations.imports.GuestText;
+import dev.holdfast.operations.imports.Importer;
+import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.operations.imports.Wishes;
+import dev.holdfast.operations.imports.format.ImageFormat;
+import dev.holdfast.spec.GuestSpecFile;
+import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,13 +1,14 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.KnownGuest;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.recovery.spec.GuestSpecText;
+import dev.holdfast.operations.guest.LeftData;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.request.KnownGuest;
+import dev.holdfast.spec.GuestSpecText;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Operator;

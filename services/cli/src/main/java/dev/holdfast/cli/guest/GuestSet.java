@@ -1,10 +1,13 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.KnownGuest;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.GuestAddresses;
+import dev.holdfast.operations.guest.SpecEdit;
+import dev.holdfast.operations.guest.SpecText;
+import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.view.read.ClusterAccess;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,7 +1,5 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.imports.TargetNode;
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.guest.ByteSizeText;
@@ -10,7 +8,11 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.node.staging.StagedVolume;
+import dev.holdfast.operations.guest.FailoverWarning;
+import dev.holdfast.operations.guest.NextStart;
+import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.ClusterAccess;

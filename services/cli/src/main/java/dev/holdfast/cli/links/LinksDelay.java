@@ -1,7 +1,7 @@
 package dev.holdfast.cli.links;
 
 import dev.holdfast.cli.verb.DurationOption;
-import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.cluster.links.LinksClient;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.links;
 
-import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.cluster.links.LinksClient;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

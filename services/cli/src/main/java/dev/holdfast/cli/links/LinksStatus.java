@@ -1,7 +1,7 @@
 package dev.holdfast.cli.links;
 
-import dev.holdfast.node.links.LinkStatus;
-import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.cluster.links.LinkStatus;
+import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.Span;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.links;
 
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.node.links.LinksClient;
+import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;

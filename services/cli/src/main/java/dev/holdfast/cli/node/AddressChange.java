@@ -1,6 +1,5 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.names.NodeNames;
@@ -9,6 +8,8 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.node.Drain;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;

@@ -1,9 +1,5 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.bringup.SigningKeys;
-import dev.holdfast.cli.local.Membership;
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.AuthorityRenewal;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
@@ -11,6 +7,11 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
+import dev.holdfast.operations.node.MachineAddress;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.AuthorityRenewal;
+import dev.holdfast.setup.bringup.SigningKeys;
+import dev.holdfast.setup.local.Membership;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

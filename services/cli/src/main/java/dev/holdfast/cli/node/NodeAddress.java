@@ -1,14 +1,15 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.AddressFiles;
-import dev.holdfast.cli.local.ClusterFile;
-import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.node.MachineAddress;
+import dev.holdfast.setup.local.AddressFiles;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.ClusterFile;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
@@ -11,6 +10,8 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.operations.node.Drain;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Cost;

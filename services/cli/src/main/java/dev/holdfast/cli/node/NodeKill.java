@@ -1,10 +1,10 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.LocalAccess;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.LocalNode;
-import dev.holdfast.cli.local.Pulled;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.setup.local.LocalAccess;
+import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.setup.local.LocalNode;
+import dev.holdfast.setup.local.Pulled;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.LocalNode;
-import dev.holdfast.cli.local.NodeProcess;
 import dev.holdfast.cli.verb.Troubles;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.setup.local.LocalNode;
+import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;

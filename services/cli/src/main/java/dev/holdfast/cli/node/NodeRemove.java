@@ -1,13 +1,13 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.Membership;
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.ShutOut;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.ShutOut;
+import dev.holdfast.setup.local.Membership;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;

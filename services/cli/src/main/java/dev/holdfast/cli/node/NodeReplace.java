@@ -1,9 +1,5 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.bringup.SigningKeys;
-import dev.holdfast.cli.local.Replacing;
-import dev.holdfast.cli.security.AccessLog;
-import dev.holdfast.cli.security.ShutOut;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
@@ -12,6 +8,10 @@ import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
+import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.ShutOut;
+import dev.holdfast.setup.bringup.SigningKeys;
+import dev.holdfast.setup.local.Replacing;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.ForegroundNode;
 import dev.holdfast.cli.verb.Heap;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.setup.local.ForegroundNode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.bringup.BringUp;
-import dev.holdfast.cli.local.LocalAccess;
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.setup.local.LocalAccess;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.time.Duration;

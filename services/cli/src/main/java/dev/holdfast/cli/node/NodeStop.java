@@ -1,15 +1,16 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.ForegroundNode;
-import dev.holdfast.cli.local.LocalAccess;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.LocalNode;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.operations.node.Drain;
+import dev.holdfast.setup.local.ForegroundNode;
+import dev.holdfast.setup.local.LocalAccess;
+import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.local.NodeProcess;
+import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.view.output.Fields;
 
 /** What programs are told of a process. */

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.replica;
 
-import dev.holdfast.cli.verb.KnownGuest;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.overview.BranchLines;

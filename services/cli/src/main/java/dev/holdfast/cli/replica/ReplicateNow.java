@@ -2,12 +2,13 @@ package dev.holdfast.cli.replica;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
-import dev.holdfast.cli.verb.KnownGuest;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.encoding.Received;
+import dev.holdfast.operations.replica.RequestedCopy;
+import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;

@@ -4,13 +4,14 @@ import dev.holdfast.cli.guest.FirstStart;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.restore.RestoreCluster;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.Operator;
 import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 
 /** A cluster that is reached through its log. */
-public record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements Cluster {
+public record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements RestoreCluster {
 
     @Override
     public ClusterState state() {

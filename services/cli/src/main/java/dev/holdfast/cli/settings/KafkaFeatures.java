@@ -1,8 +1,8 @@
 package dev.holdfast.cli.settings;
 
+import dev.holdfast.broker.FeatureLevels;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.node.broker.FeatureLevels;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.settings;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
@@ -10,6 +9,7 @@ import dev.holdfast.encoding.RegisteredSchemas.RegisteredSchema;
 import dev.holdfast.messaging.registry.RegistryAccess;
 import dev.holdfast.messaging.registry.RegistryClient;
 import dev.holdfast.messaging.registry.RegistryException;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.schemas.PublishedSchema;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;

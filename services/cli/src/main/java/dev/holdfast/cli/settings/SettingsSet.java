@@ -1,15 +1,15 @@
 package dev.holdfast.cli.settings;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.TimingEdit;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.decide.GapRules;
+import dev.holdfast.core.decide.membership.GapRules;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.request.TimingEdit;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;

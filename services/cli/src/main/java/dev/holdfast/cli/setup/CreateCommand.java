@@ -1,17 +1,17 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.join.Creation;
-import dev.holdfast.cli.join.Greeting;
-import dev.holdfast.cli.join.Lobby;
-import dev.holdfast.cli.join.LocalMachine;
-import dev.holdfast.cli.join.Systemd;
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.ClusterFile;
-import dev.holdfast.cli.local.NodeHere;
-import dev.holdfast.cli.local.UnitFolder;
 import dev.holdfast.cli.verb.SetupVerb;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.setup.join.Creation;
+import dev.holdfast.setup.join.Greeting;
+import dev.holdfast.setup.join.Lobby;
+import dev.holdfast.setup.join.LocalMachine;
+import dev.holdfast.setup.join.Systemd;
+import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,9 +1,9 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.join.Enrolment;
-import dev.holdfast.cli.join.Lobby;
 import dev.holdfast.cli.verb.SetupVerb;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
+import dev.holdfast.setup.join.Enrolment;
+import dev.holdfast.setup.join.Lobby;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,17 +1,17 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.closing.ClosingStage;
-import dev.holdfast.cli.join.Greeting;
-import dev.holdfast.cli.join.Joiner;
-import dev.holdfast.cli.join.LocalMachine;
-import dev.holdfast.cli.join.LocalNetwork;
-import dev.holdfast.cli.join.Systemd;
-import dev.holdfast.cli.local.NodeHere;
-import dev.holdfast.cli.local.UnitFolder;
-import dev.holdfast.cli.pairing.Invitation;
-import dev.holdfast.cli.pairing.JoinCode;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.setup.closing.ClosingStage;
+import dev.holdfast.setup.join.Greeting;
+import dev.holdfast.setup.join.Joiner;
+import dev.holdfast.setup.join.LocalMachine;
+import dev.holdfast.setup.join.LocalNetwork;
+import dev.holdfast.setup.join.Systemd;
+import dev.holdfast.setup.pairing.Invitation;
+import dev.holdfast.setup.pairing.JoinCode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,9 +1,5 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.bringup.BringUp;
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Heap;
 import dev.holdfast.cli.verb.TopCommand;
@@ -14,6 +10,10 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

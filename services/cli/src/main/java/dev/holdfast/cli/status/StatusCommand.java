@@ -2,8 +2,6 @@ package dev.holdfast.cli.status;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.cli.audit.JournalOption;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.LocalNode;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Troubles;
@@ -15,6 +13,8 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.readiness.Protection;
+import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLines;

@@ -1,7 +1,13 @@
 package dev.holdfast.cli.support;
 
-import dev.holdfast.cli.support.Questions.Unanswered;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.operations.support.Bundle;
+import dev.holdfast.operations.support.Contents;
+import dev.holdfast.operations.support.JournalSlice;
+import dev.holdfast.operations.support.Questions;
+import dev.holdfast.operations.support.Questions.Unanswered;
+import dev.holdfast.operations.support.SecretSources;
+import dev.holdfast.operations.support.Secrets;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.support;
 
-import dev.holdfast.cli.local.NodeHere;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
@@ -9,6 +8,13 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.support.Bundle;
+import dev.holdfast.operations.support.Contents;
+import dev.holdfast.operations.support.LocalFiles;
+import dev.holdfast.operations.support.Questions;
+import dev.holdfast.operations.support.SecretSources;
+import dev.holdfast.operations.support.Secrets;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

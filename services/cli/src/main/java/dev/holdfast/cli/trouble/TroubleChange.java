@@ -4,6 +4,7 @@ import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.trouble.SubjectName;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;

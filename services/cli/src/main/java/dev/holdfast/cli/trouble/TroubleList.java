@@ -7,6 +7,7 @@ import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.trouble.SubjectName;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.verb;
 
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Cost;

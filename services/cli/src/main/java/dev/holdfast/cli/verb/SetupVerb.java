@@ -1,12 +1,12 @@
 package dev.holdfast.cli.verb;
 
-import dev.holdfast.cli.join.LocalNetwork;
-import dev.holdfast.cli.local.NodeHere;
-import dev.holdfast.cli.local.UnitFolder;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.setup.join.LocalNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.verb;
 
-import dev.holdfast.cli.local.LocalNode;
+import dev.holdfast.setup.local.LocalNode;
 import java.util.List;
 
 /** What this host cannot read of nodes that are on it: one line each, beside all that it can show of the others. */

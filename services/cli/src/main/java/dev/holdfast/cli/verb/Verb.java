@@ -1,15 +1,15 @@
 package dev.holdfast.cli.verb;
 
-import dev.holdfast.cli.local.ClusterFile;
-import dev.holdfast.cli.local.LocalAccess;
-import dev.holdfast.cli.local.LocalCluster;
-import dev.holdfast.cli.local.NodeHere;
-import dev.holdfast.cli.local.UnitFolder;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.setup.local.LocalAccess;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Screen;

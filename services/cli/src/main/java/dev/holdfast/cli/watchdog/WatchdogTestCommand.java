@@ -1,6 +1,5 @@
 package dev.holdfast.cli.watchdog;
 
-import dev.holdfast.cli.local.Waiting;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
@@ -11,6 +10,7 @@ import dev.holdfast.core.message.OperatorCommand.TestWatchdog;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;

@@ -2,6 +2,7 @@ package dev.holdfast.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.operations.doctor.Check;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.operations.doctor.Check;
+import dev.holdfast.operations.doctor.InstalledChecks;
+import dev.holdfast.operations.doctor.Verdict;
 import dev.holdfast.view.read.Notice;
 import java.util.List;
 import java.util.Map;

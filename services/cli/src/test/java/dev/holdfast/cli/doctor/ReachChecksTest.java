@@ -2,10 +2,11 @@ package dev.holdfast.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.operations.doctor.ReachChecks;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,8 +3,8 @@ package dev.holdfast.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.Holdfast;
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cli.Holdfast;
-import dev.holdfast.cli.local.Blueprint;
-import dev.holdfast.cli.local.LocalCluster;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.recovery.spec.GuestSpecFile;
+import dev.holdfast.operations.guest.NextStart;
+import dev.holdfast.operations.guest.SpecEdit;
+import dev.holdfast.operations.guest.SpecText;
+import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.view.Failure;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

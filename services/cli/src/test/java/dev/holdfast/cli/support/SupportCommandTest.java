@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.cli.Holdfast;
+import dev.holdfast.operations.support.Zips;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

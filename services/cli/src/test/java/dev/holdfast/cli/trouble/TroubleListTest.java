@@ -11,6 +11,7 @@ import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.trouble.SubjectName;
 import dev.holdfast.view.output.OutputFormat;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.config;
 
 import dev.holdfast.core.node.NonVoter;
-import dev.holdfast.guard.machine.DurableFile;
+import dev.holdfast.host.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.config;
 
-import dev.holdfast.guard.machine.DurableFile;
+import dev.holdfast.host.file.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
-import dev.holdfast.guard.machine.DurableFile;
+import dev.holdfast.host.file.DurableFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -127,7 +127,7 @@ final class ActRoutes {
         if (outbox.isTaken(id) || new Answers(intent, id, reading).isAnswered()) {
             return Optional.of(new Response.Redirect(intent.answer(id)));
         }
-        return Offers.isCurrent(reading)
+        return AvailableActions.isCurrent(reading)
                 ? Optional.empty()
                 : Optional.of(notSent(
                         CONFLICT,

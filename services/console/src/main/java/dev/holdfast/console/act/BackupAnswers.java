@@ -93,7 +93,7 @@ final class BackupAnswers {
             return Optional.empty();
         }
         String activity = guest.activity().orElseThrow() + ".";
-        if (!Offers.isCurrent(reading)) {
+        if (!AvailableActions.isCurrent(reading)) {
             return Optional.of(waiting("The console has no current data", "warn", List.of("Last known: " + activity)));
         }
         return Optional.of(

@@ -12,7 +12,7 @@ import dev.holdfast.view.output.Size;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The questions before a backup and a proof. Each expects that {@link Offers} offers its act. */
+/** The questions before a backup and a proof. Each expects that {@link AvailableActions} offers its act. */
 final class BackupQuestions {
 
     private final Reading reading;

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The questions before acts on a guest. Each expects that {@link Offers} offers its act. */
+/** The questions before acts on a guest. Each expects that {@link AvailableActions} offers its act. */
 final class GuestQuestions {
 
     private final ClusterState state;

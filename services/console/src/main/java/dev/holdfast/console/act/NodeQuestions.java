@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The questions before acts on a node. Each expects that {@link Offers} offers its act. */
+/** The questions before acts on a node. Each expects that {@link AvailableActions} offers its act. */
 final class NodeQuestions {
 
     private static final int GUESTS_NAMED = 20;

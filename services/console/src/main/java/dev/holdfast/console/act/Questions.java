@@ -1,7 +1,7 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.console.live.Reading;
-import dev.holdfast.core.decide.SeenRule;
+import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.overview.Overview;
@@ -16,11 +16,11 @@ final class Questions {
     static Question about(Intent intent, Reading reading, String person) {
         Overview overview = reading.overview();
         ClusterState state = overview.state();
-        if (!Offers.fits(intent, state, person)) {
+        if (!AvailableActions.fits(intent, state, person)) {
             return Question.impossible(
                     "Not possible now: " + intent.act().label(),
                     List.of(
-                            Offers.exists(intent.subject(), state)
+                            AvailableActions.exists(intent.subject(), state)
                                     ? "The state of " + intent.subject()
                                             + " does not allow it any more. Go back to see that state."
                                     : "This cluster has no " + intent.subject() + "."));

@@ -38,13 +38,13 @@ public final class LoginGate implements Gate {
     private static final Pattern LOCAL_PATH = Pattern.compile("/(?!/)[\\p{Graph}&&[^\\\\]]{0,4000}");
 
     private final String cluster;
-    private final WayIn way;
+    private final LoginMethod way;
     private final Sessions sessions;
     private final Attempts attempts;
     private final Set<String> actingPaths;
 
     /** @param routes a path that takes a POST is opened only by those whose password is in memory */
-    public LoginGate(String cluster, WayIn way, Sessions sessions, Attempts attempts, List<Route> routes) {
+    public LoginGate(String cluster, LoginMethod way, Sessions sessions, Attempts attempts, List<Route> routes) {
         this.cluster = cluster;
         this.way = way;
         this.sessions = sessions;
@@ -58,7 +58,7 @@ public final class LoginGate implements Gate {
     @Override
     public Response pass(Call call, Function<Visitor, Response> routes) {
         Optional<LoggedIn> visitor = call.cookie(SESSION_COOKIE).flatMap(cookie -> LoggedIn.of(sessions, cookie));
-        if (way == WayIn.SECRET_ADDRESS
+        if (way == LoginMethod.SECRET_ADDRESS
                 && !call.isPost()
                 && !call.parameter("secret").isEmpty()) {
             return bySecret(call, visitor);
@@ -112,16 +112,16 @@ public final class LoginGate implements Gate {
         if (isFromAnotherSite(call) && call.parameter("again").isEmpty()) {
             return onward(Link.to(LOGIN, "next", next(call), "again", "yes"), Map.of());
         }
-        return form(call, way == WayIn.SECRET_ADDRESS ? 401 : 200, "", false);
+        return form(call, way == LoginMethod.SECRET_ADDRESS ? 401 : 200, "", false);
     }
 
     private Response logIn(Call call, Optional<LoggedIn> visitor) {
-        if (way == WayIn.SECRET_ADDRESS || call.cookie(FORM_COOKIE).isEmpty()) {
+        if (way == LoginMethod.SECRET_ADDRESS || call.cookie(FORM_COOKIE).isEmpty()) {
             return form(call, 403, "This form is too old, or your browser refuses cookies. Try again.", false);
         }
         call.requireToken(Tokens.ofForms(call.cookie(FORM_COOKIE).orElseThrow()));
         String name =
-                way == WayIn.PASSWORD ? "" : call.parameter("name").strip().toLowerCase(Locale.ROOT);
+                way == LoginMethod.PASSWORD ? "" : call.parameter("name").strip().toLowerCase(Locale.ROOT);
         String password = call.parameter("password").strip();
         Proof proof =
                 attempts.run(call.client(), name, () -> sessions.accounts().prove(name, password));
@@ -132,7 +132,7 @@ public final class LoginGate implements Gate {
             case Proof.Refused _ -> {
                 // Not the name: people type their password into that field by mistake.
                 LOG.warn("A login from {} was refused", call.client());
-                yield form(call, 403, way == WayIn.PASSWORD ? "Wrong password." : "Wrong name or password.", false);
+                yield form(call, 403, way == LoginMethod.PASSWORD ? "Wrong password." : "Wrong name or password.", false);
             }
         };
     }

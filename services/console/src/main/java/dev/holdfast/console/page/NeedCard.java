@@ -35,7 +35,7 @@ public record NeedCard(
     private static final Pattern OWN_COMMAND =
             Pattern.compile("^(?=(?:alerts|backup|doctor|events|fence|guest|node|replicas|replicate|status|why)\\b)");
 
-    static NeedCard of(String id, Need need, Situation situation, Buttons buttons) {
+    static NeedCard of(String id, OpenProblem need, Situation situation, Buttons buttons) {
         Finding first = need.first();
         return new NeedCard(
                 id,
@@ -45,7 +45,7 @@ public record NeedCard(
                 advice(first.advice()),
                 Since.of(first, situation).orElse(null),
                 need.isOfMany() ? need.findings().stream().map(Finding::subject).toList() : List.of(),
-                situation.claims(need.findings().stream().map(Need::subject).collect(Collectors.toSet())),
+                situation.claims(need.findings().stream().map(OpenProblem::subject).collect(Collectors.toSet())),
                 need.isOfMany() ? List.of() : buttons.forFinding(first));
     }
 
@@ -76,9 +76,9 @@ public record NeedCard(
 
     /** The path of its subject's page; null if it is about the cluster or about many guests. */
     public String path() {
-        if (!guests.isEmpty() || Need.subject(first).equals(Subject.CLUSTER)) {
+        if (!guests.isEmpty() || OpenProblem.subject(first).equals(Subject.CLUSTER)) {
             return null;
         }
-        return Need.isAboutGuest(first) ? "/guest" : "/node";
+        return OpenProblem.isAboutGuest(first) ? "/guest" : "/node";
     }
 }

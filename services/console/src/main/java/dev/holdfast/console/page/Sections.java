@@ -69,10 +69,10 @@ final class Sections {
     }
 
     private Part needs() {
-        List<Need> needs = selection.needs();
+        List<OpenProblem> needs = selection.needs();
         Map<String, Integer> seen = new HashMap<>();
         List<NeedCard> cards = new ArrayList<>();
-        for (Need need : needs.subList(0, Math.min(NEEDS, needs.size()))) {
+        for (OpenProblem need : needs.subList(0, Math.min(NEEDS, needs.size()))) {
             String id =
                     "need-" + NeedCard.area(need.first()) + "-" + need.first().subject();
             int count = seen.merge(id, 1, Integer::sum);

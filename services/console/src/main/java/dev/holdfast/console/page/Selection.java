@@ -87,13 +87,13 @@ record Selection(Address address, Situation situation) {
     }
 
     /** The worst first. */
-    List<Need> needs() {
+    List<OpenProblem> needs() {
         return address.name() == null
                 ? situation.needs()
-                : Need.of(situation.health().findings().stream()
+                : OpenProblem.of(situation.health().findings().stream()
                         .filter(finding -> finding.subject().equals(address.name()))
                         .filter(finding ->
-                                Need.isAboutGuest(finding) == address.path().equals("/guest"))
+                                OpenProblem.isAboutGuest(finding) == address.path().equals("/guest"))
                         .toList());
     }
 }

@@ -42,7 +42,7 @@ public final class Situation {
     private final Overview overview;
     private final ClusterHealth health;
     private final Map<String, List<Finding>> byGuest;
-    private final List<Need> needs;
+    private final List<OpenProblem> needs;
     private final BackupLines backups;
 
     private Situation(Reading reading, boolean past) {
@@ -53,8 +53,8 @@ public final class Situation {
         this.overview = old == null ? read : read.asLastRead();
         this.health = overview.health();
         this.byGuest =
-                health.findings().stream().filter(Need::isAboutGuest).collect(Collectors.groupingBy(Finding::subject));
-        this.needs = isRead() ? Need.of(health.findings()) : List.of();
+                health.findings().stream().filter(OpenProblem::isAboutGuest).collect(Collectors.groupingBy(Finding::subject));
+        this.needs = isRead() ? OpenProblem.of(health.findings()) : List.of();
         this.backups = new BackupLines(overview.state(), reading.at(), reading.secrets());
     }
 
@@ -139,7 +139,7 @@ public final class Situation {
         return backups;
     }
 
-    List<Need> needs() {
+    List<OpenProblem> needs() {
         return needs;
     }
 

@@ -39,7 +39,7 @@ public record Verdict(String tone, String old, String sentence, String detail, I
                     null,
                     loss(situation.overview()));
         }
-        Need worst = situation.needs().getFirst();
+        OpenProblem worst = situation.needs().getFirst();
         boolean hasNoSpare = health.findings().stream()
                 .anyMatch(finding ->
                         finding.area() == Finding.Area.NODE && finding.says().endsWith("voter may fail"));

@@ -79,7 +79,7 @@ class LoginGateTest {
 
     @BeforeEach
     void startForPeople() {
-        start(WayIn.NAME_AND_PASSWORD, people);
+        start(LoginMethod.NAME_AND_PASSWORD, people);
     }
 
     @AfterEach
@@ -88,7 +88,7 @@ class LoginGateTest {
     }
 
     /** The browser keeps its cookies, as if the port were the same. */
-    private void start(WayIn way, Accounts accounts) {
+    private void start(LoginMethod way, Accounts accounts) {
         Optional.ofNullable(server).ifPresent(Server::close);
         sessions = new Sessions(accounts, () -> now, new StateFolder(folder), "1");
         Attempts attempts = new Attempts(() -> now, wait -> {
@@ -260,7 +260,7 @@ class LoginGateTest {
         }
         browser.cookies().putAll(copied);
         assertThat(browser.get("/stream").status()).isEqualTo(401);
-        start(WayIn.NAME_AND_PASSWORD, people);
+        start(LoginMethod.NAME_AND_PASSWORD, people);
         assertThat(browser.get("/").status()).isEqualTo(303);
     }
 
@@ -321,7 +321,7 @@ class LoginGateTest {
                 .doesNotContain(PASSWORD)
                 .doesNotContain(browser.cookies().values());
 
-        start(WayIn.NAME_AND_PASSWORD, people);
+        start(LoginMethod.NAME_AND_PASSWORD, people);
         sessions.proveDue();
 
         assertThat(browser.get("/").body()).isEqualTo("'nightshift' may operate");
@@ -336,7 +336,7 @@ class LoginGateTest {
         logIn("nightshift", PASSWORD);
         verdict = new Proof.Refused();
 
-        start(WayIn.NAME_AND_PASSWORD, people);
+        start(LoginMethod.NAME_AND_PASSWORD, people);
         sessions.proveDue();
 
         assertThat(browser.get("/").status()).isEqualTo(303);
@@ -346,7 +346,7 @@ class LoginGateTest {
     void aDamagedFileOfSessionsKeepsNobodyFromLoggingIn() throws IOException {
         Files.writeString(folder.resolve("sessions-1"), "a b c d e\n");
 
-        start(WayIn.NAME_AND_PASSWORD, people);
+        start(LoginMethod.NAME_AND_PASSWORD, people);
 
         assertThat(logIn("nightshift", PASSWORD).status()).isEqualTo(303);
     }
@@ -358,7 +358,7 @@ class LoginGateTest {
         Files.setLastModifiedTime(old, FileTime.from(now.minus(Duration.ofHours(9))));
         Files.setLastModifiedTime(young, FileTime.from(now.minus(Duration.ofHours(7))));
 
-        start(WayIn.NAME_AND_PASSWORD, people);
+        start(LoginMethod.NAME_AND_PASSWORD, people);
 
         assertThat(old).doesNotExist();
         assertThat(young).exists();
@@ -394,7 +394,7 @@ class LoginGateTest {
 
     @Test
     void onlyTheAddressWithTheSecretLetsIn() throws IOException {
-        start(WayIn.SECRET_ADDRESS, secret());
+        start(LoginMethod.SECRET_ADDRESS, secret());
         String secret = secret().kept("").orElseThrow();
         assertThat(browser.get("/login").body()).doesNotContain(secret, "<form");
         assertThat(browser.get("/?secret=wrong").status()).isEqualTo(403);
@@ -414,22 +414,22 @@ class LoginGateTest {
 
     @Test
     void aPageOfTheSecretAddressWorksAfterARestartUntilTheSecretIsDeleted() throws IOException {
-        start(WayIn.SECRET_ADDRESS, secret());
+        start(LoginMethod.SECRET_ADDRESS, secret());
         browser.get("/?secret=" + secret().kept("").orElseThrow());
         String form = "token=" + token();
 
-        start(WayIn.SECRET_ADDRESS, secret());
+        start(LoginMethod.SECRET_ADDRESS, secret());
         assertThat(browser.post("/act", form).body()).contains(REACHED);
 
         Files.delete(secret().file());
-        start(WayIn.SECRET_ADDRESS, secret());
+        start(LoginMethod.SECRET_ADDRESS, secret());
         assertThat(browser.get("/").status()).isEqualTo(303);
     }
 
     @Test
     void theConsolesOwnPasswordOnlyReadsAndMayBeWrittenWithAnyEditor() throws IOException {
         Files.writeString(folder.resolve("password"), "a long pass phrase\r\n", StandardCharsets.UTF_16);
-        start(WayIn.PASSWORD, new OnePassword(new StateFolder(folder), "password", Optional.empty()));
+        start(LoginMethod.PASSWORD, new OnePassword(new StateFolder(folder), "password", Optional.empty()));
 
         assertThat(browser.get("/?secret=a+long+pass+phrase").headers()).doesNotContainKey("set-cookie");
         assertThat(logIn("", "wrong").body()).contains("Wrong password.");

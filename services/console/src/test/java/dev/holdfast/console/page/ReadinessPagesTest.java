@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.event.SupervisionEvent.ReadinessChanged;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.overview.Overview;
 import java.util.HashMap;

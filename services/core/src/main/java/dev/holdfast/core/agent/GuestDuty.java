@@ -2,9 +2,9 @@ package dev.holdfast.core.agent;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
-import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.probe.LifeSign;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,5 +1,17 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.decide.alerts.AttentionCommands;
+import dev.holdfast.core.decide.backup.BackupRequests;
+import dev.holdfast.core.decide.fencing.FenceCommands;
+import dev.holdfast.core.decide.fencing.WatchdogRules;
+import dev.holdfast.core.decide.membership.NodeCommands;
+import dev.holdfast.core.decide.placement.Candidates;
+import dev.holdfast.core.decide.placement.Deletions;
+import dev.holdfast.core.decide.placement.DrillRule;
+import dev.holdfast.core.decide.placement.GuestMaintenance;
+import dev.holdfast.core.decide.placement.Renames;
+import dev.holdfast.core.decide.placement.ReplicationCommands;
+import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
@@ -16,11 +28,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** Operators' commands: each is accepted or refused with a reason, in the turn that reads it. */
-final class Commands {
+public final class Commands {
 
     private Commands() {}
 
-    static void answer(Turn turn, OperatorCommand command) {
+    public static void answer(Turn turn, OperatorCommand command) {
         if (turn.state().answered().contains(command.id())) {
             return;
         }
@@ -92,13 +104,13 @@ final class Commands {
         Answer on(Turn turn, NodeState node);
     }
 
-    record Answer(boolean accepted, String text) {
+    public record Answer(boolean accepted, String text) {
 
-        static Answer yes(String text) {
+        public static Answer yes(String text) {
             return new Answer(true, text);
         }
 
-        static Answer no(String text) {
+        public static Answer no(String text) {
             return new Answer(false, text);
         }
     }
@@ -164,7 +176,7 @@ final class Commands {
     }
 
     /** What did not end when it was told to is told once more. */
-    static void clearError(Turn turn, GuestState guest) {
+    public static void clearError(Turn turn, GuestState guest) {
         if (guest.phase() instanceof GuestPhase.Errored) {
             turn.decide(Rule.OPERATOR, new GuestEvent.ErrorCleared(guest.name()));
             stopAgain(turn, guest, false, "its error is cleared");
@@ -276,7 +288,7 @@ final class Commands {
                 : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().name().toLowerCase(Locale.ROOT);
     }
 
-    static String noNode(ClusterState state, String name) {
+    public static String noNode(ClusterState state, String name) {
         return "no node '" + name + "'; the nodes are " + state.settings().nodes();
     }
 }

@@ -1,5 +1,9 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.decide.fencing.Fencing;
+import dev.holdfast.core.decide.membership.Liveness;
+import dev.holdfast.core.decide.membership.Quorum;
+import dev.holdfast.core.decide.placement.Placement;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;

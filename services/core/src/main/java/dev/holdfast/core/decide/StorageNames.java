@@ -57,7 +57,7 @@ public final class StorageNames {
     }
 
     /** Why the guest cannot be declared so; null if it can. */
-    static String refusalOf(ClusterState state, GuestSpec spec) {
+    public static String refusalOf(ClusterState state, GuestSpec spec) {
         if (state.storage().renames().containsValue(spec.name())) {
             return "another guest is being renamed to " + spec.name();
         }
@@ -73,19 +73,19 @@ public final class StorageNames {
     }
 
     /** The specification with its storage name. One of its own has a dot, which no guest's name has. */
-    static GuestSpec given(ClusterState state, GuestSpec spec) {
+    public static GuestSpec given(ClusterState state, GuestSpec spec) {
         return spec.storedAs() != null
                 ? spec
                 : spec.named(spec.name(), of(state, spec.name()).orElse(spec.name() + "." + (state.decisions() + 1)));
     }
 
     /** Whether the guest has just got a storage name of its own, under which nothing can be kept yet. */
-    static boolean isNew(ClusterState state, String guest) {
+    public static boolean isNew(ClusterState state, String guest) {
         return state.guests().get(guest).spec().storageName().equals(guest + "." + state.decisions());
     }
 
     /** A node that finds a branch by itself knows only the storage name. Null if there is no such guest. */
-    static GuestState guestOf(ClusterState state, ReplicaReport report) {
+    public static GuestState guestOf(ClusterState state, ReplicaReport report) {
         return report instanceof ReplicaReport.SetAsideDone done && FoundBranch.isOne(done.aside())
                 ? storedAs(state, report.guest())
                 : state.guests().get(report.guest());

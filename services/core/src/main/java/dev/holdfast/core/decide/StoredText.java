@@ -4,23 +4,23 @@ import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.PlainText;
 
 /** Free text as it goes into the state: one line of limited length. */
-final class StoredText {
+public final class StoredText {
 
     private static final int LONGEST = 240;
 
     private StoredText() {}
 
     /** For text that may hold a password: what is left of one after the cut would not be recognized. */
-    static String masked(String text) {
+    public static String masked(String text) {
         return of(Passwords.masked(PlainText.line(text)));
     }
 
     /** Cut between characters: half a surrogate pair would not come back from the journal as it was. */
-    static String of(String text) {
+    public static String of(String text) {
         return of(text, LONGEST);
     }
 
-    static String of(String text, int longest) {
+    public static String of(String text, int longest) {
         String line = PlainText.line(text).strip();
         return line.codePointCount(0, line.length()) <= longest
                 ? line

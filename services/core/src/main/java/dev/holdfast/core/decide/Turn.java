@@ -5,9 +5,9 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Fold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -42,12 +42,12 @@ public final class Turn {
     }
 
     /** Changes soft state: what reading the input alone makes known. */
-    void observe(UnaryOperator<ClusterState> change) {
+    public void observe(UnaryOperator<ClusterState> change) {
         state = change.apply(state);
     }
 
     /** Takes steps that must not stop the decision maker: if they fail, all of them are undone and that is decided. */
-    void attempt(Runnable steps, Rule rule, Function<RuntimeException, Event> failure) {
+    public void attempt(Runnable steps, Rule rule, Function<RuntimeException, Event> failure) {
         ClusterState before = state;
         int decided = decisions.size();
         try {
@@ -59,11 +59,11 @@ public final class Turn {
         }
     }
 
-    void decide(Rule rule, Event event) {
+    public void decide(Rule rule, Event event) {
         decide(rule, List.of(), event);
     }
 
-    void decide(Rule rule, List<Evidence> evidence, Event decided) {
+    public void decide(Rule rule, List<Evidence> evidence, Event decided) {
         Event event = StorageNames.withVolume(state, decided);
         state = Fold.apply(state.withDecision(), event);
         decisions.add(new Decision(state.decisions(), new Cause(rule, input.at(), state.logOffset(), evidence), event));

@@ -1,7 +1,7 @@
 package dev.holdfast.core.event;
 
 import dev.holdfast.core.guest.DurationText;
-import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.probe.LifeSign;
 import java.time.Duration;
 
 /** A decision about whether and where a guest is restarted. None starts or stops it by itself. */

@@ -1,6 +1,6 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.decide.GuestLinks;
+import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;

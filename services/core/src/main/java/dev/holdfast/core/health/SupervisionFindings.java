@@ -1,6 +1,6 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

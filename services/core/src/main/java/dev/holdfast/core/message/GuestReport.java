@@ -1,7 +1,7 @@
 package dev.holdfast.core.message;
 
-import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.probe.LifeSign;
 import java.time.Duration;
 
 /** What recovery reports of a guest on its node, on {@code guest.reports} under the guest's name. */

@@ -1,6 +1,6 @@
 package dev.holdfast.core.readiness;
 
-import dev.holdfast.core.decide.PlacementRules;
+import dev.holdfast.core.decide.placement.PlacementRules;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;

@@ -26,7 +26,7 @@ public record Attempts(int failures, int relocations, Collection<String> tried, 
     }
 
     /** After one more failure on that node: the next attempt waits, doubling each time. */
-    Attempts failed(String node, RestartPolicy policy, long offset) {
+    public Attempts failed(String node, RestartPolicy policy, long offset) {
         Set<String> more = new TreeSet<>(tried);
         more.add(node);
         Duration doubled = policy.backOff().multipliedBy(1L << Math.min(failures, 20));
@@ -35,14 +35,14 @@ public record Attempts(int failures, int relocations, Collection<String> tried, 
     }
 
     /** After a node refused or failed to do its part: no failure of the guest, but the next attempt waits. */
-    Attempts refused(long offset) {
+    public Attempts refused(long offset) {
         Duration doubled = backOff.isZero() ? FIRST_RETRY : backOff.multipliedBy(2);
         Duration wait = doubled.compareTo(LAST_RETRY) > 0 ? LAST_RETRY : doubled;
         return new Attempts(failures, relocations, tried, wait, LogTimer.startingAfter(offset));
     }
 
     /** After it was started: nothing is waited for any more. */
-    Attempts started() {
+    public Attempts started() {
         return new Attempts(failures, relocations, tried, Duration.ZERO, LogTimer.startingAfter(-1));
     }
 
@@ -52,7 +52,7 @@ public record Attempts(int failures, int relocations, Collection<String> tried, 
     }
 
     /** After it ran well for that long: what lies outside the policy's windows is forgotten. */
-    Attempts afterRunning(Duration ranFor, RestartPolicy policy) {
+    public Attempts afterRunning(Duration ranFor, RestartPolicy policy) {
         if (ranFor.compareTo(policy.relocationWindow()) >= 0) {
             return NONE;
         }
@@ -62,12 +62,12 @@ public record Attempts(int failures, int relocations, Collection<String> tried, 
     }
 
     /** As it goes to another node because of them: there it has all its restarts again. */
-    Attempts relocated() {
+    public Attempts relocated() {
         return new Attempts(0, relocations + 1, tried, Duration.ZERO, LogTimer.startingAfter(-1));
     }
 
     /** A move was given up: what failed where it was to go says nothing of the node on which it stays. */
-    Attempts turnedAway(Move move, RestartPolicy policy) {
+    public Attempts turnedAway(Move move, RestartPolicy policy) {
         boolean failedThere = usedUp(policy);
         if (move.to() == null || move.purpose() == Move.Purpose.SWITCHOVER && !failedThere) {
             return this;
@@ -78,7 +78,7 @@ public record Attempts(int failures, int relocations, Collection<String> tried, 
     }
 
     /** After that node got what it lacked. */
-    Attempts forgiving(String node) {
+    public Attempts forgiving(String node) {
         return new Attempts(failures, relocations, tried.stream().filter(other -> !other.equals(node)).toList(), backOff, since);
     }
 

@@ -2,6 +2,8 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.BackupWait;
+import dev.holdfast.core.fold.BackupsEdit;
+import dev.holdfast.core.fold.GuestEdit;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;

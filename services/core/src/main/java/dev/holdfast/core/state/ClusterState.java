@@ -159,7 +159,7 @@ public record ClusterState(
     }
 
     /** The clock begins anew when nothing needs it: one that has stood would count the whole pause at its next step. */
-    ClusterState withoutIdleClock() {
+    public ClusterState withoutIdleClock() {
         return attention.isIdle() && !hasBackups() && !hasNodeTimers() ? withClock(AlertClock.ZERO) : this;
     }
 
@@ -175,25 +175,25 @@ public record ClusterState(
                 guests, attention, clock, storage);
     }
 
-    ClusterState withNode(NodeState node) {
+    public ClusterState withNode(NodeState node) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, Sorted.with(nodes,
                 node.name(), node), guests, attention, clock, storage);
     }
 
-    ClusterState withGuest(GuestState guest) {
+    public ClusterState withGuest(GuestState guest) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
                 table().with(guest), attention, clock, storage);
     }
 
-    ClusterState withoutGuest(String name) {
+    public ClusterState withoutGuest(String name) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
                 table().without(name), attention, clock, storage);
     }
 
-    ClusterState withSettings(ClusterSettings next) {
+    public ClusterState withSettings(ClusterSettings next) {
         return new ClusterState(
                 next, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
                 clock, storage);
@@ -205,37 +205,37 @@ public record ClusterState(
                 clock, storage);
     }
 
-    ClusterState withSuspended(boolean next) {
+    public ClusterState withSuspended(boolean next) {
         return new ClusterState(
                 settings, nextOffset, next, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
                 clock, storage);
     }
 
-    ClusterState withFrozen(Frozen next) {
+    public ClusterState withFrozen(Frozen next) {
         return new ClusterState(
                 settings, nextOffset, suspended, next, coldStart, epochs, decisions, answered, nodes, guests, attention,
                 clock, storage);
     }
 
-    ClusterState withColdStart(ColdStart next) {
+    public ClusterState withColdStart(ColdStart next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, next, epochs, decisions, answered, nodes, guests, attention,
                 clock, storage);
     }
 
-    ClusterState withEpoch(long seen) {
+    public ClusterState withEpoch(long seen) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, Math.max(epochs, seen), decisions, answered, nodes,
                 guests, attention, clock, storage);
     }
 
-    ClusterState withAnswered(List<String> ids) {
+    public ClusterState withAnswered(List<String> ids) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, ids, nodes, guests, attention,
                 clock, storage);
     }
 
-    ClusterState withAttention(Attention next) {
+    public ClusterState withAttention(Attention next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, next,
                 clock, storage);
@@ -247,7 +247,7 @@ public record ClusterState(
                 attention, next, storage);
     }
 
-    ClusterState withStorage(StorageState next) {
+    public ClusterState withStorage(StorageState next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
                 attention, clock, next);

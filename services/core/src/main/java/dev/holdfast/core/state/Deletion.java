@@ -13,7 +13,7 @@ import dev.holdfast.core.node.Incarnation;
  */
 public record Deletion(String guest, String storedAs, String node, Incarnation incarnation, long epoch) {
 
-    boolean is(String storageName, String otherNode) {
+    public boolean is(String storageName, String otherNode) {
         return storedAs.equals(storageName) && node.equals(otherNode);
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.fold.GuestEdit;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
@@ -60,7 +61,7 @@ public record GuestState(
         Supervision supervision,
         Map<String, Long> disks) {
 
-    static final int DISCHARGED_KEPT = 8;
+    public static final int DISCHARGED_KEPT = 8;
 
     /** A GuestWaiting in force. */
     public record Waiting(String reason, List<String> refused) {
@@ -110,7 +111,7 @@ public record GuestState(
                 asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, backups, null);
     }
 
-    static GuestState declared(GuestSpec spec) {
+    public static GuestState declared(GuestSpec spec) {
         return new GuestState(
                 spec.name(), spec, spec.requestedState(), false, new GuestPhase.Idle(), List.of(), List.of(), null,
                 Map.of(), Set.of(), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false,
@@ -169,7 +170,7 @@ public record GuestState(
                 replicas, promotedFrom)).filter(data -> data.newestOn().isPresent());
     }
 
-    GuestEdit edit() {
+    public GuestEdit edit() {
         return new GuestEdit(this);
     }
 }

@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public record LastWriter(String node, Incarnation incarnation, long epoch, Duration lastSentAt, boolean confirmed) {
 
-    LastWriter endedAt(Duration sentAt) {
+    public LastWriter endedAt(Duration sentAt) {
         return new LastWriter(node, incarnation, epoch, sentAt, confirmed);
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.fold.NodeEdit;
 import dev.holdfast.core.guard.WatchdogState;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.HostInterface;
@@ -206,28 +207,28 @@ public record NodeState(
         return edit(edit -> edit.silence = named);
     }
 
-    NodeState with(Liveness next) {
+    public NodeState with(Liveness next) {
         return edit(edit -> edit.liveness = next);
     }
 
-    NodeState withDraining() {
+    public NodeState withDraining() {
         return edit(edit -> edit.draining = true);
     }
 
-    NodeState withMaintenance(boolean next) {
+    public NodeState withMaintenance(boolean next) {
         return edit(edit -> edit.maintenance = next);
     }
 
-    NodeState withShutdown(ShutdownPolicy next) {
+    public NodeState withShutdown(ShutdownPolicy next) {
         return edit(edit -> edit.shutdown = next);
     }
 
-    NodeState withPool(PoolVerdict next) {
+    public NodeState withPool(PoolVerdict next) {
         return edit(edit -> edit.poolVerdict = next);
     }
 
     /** Another machine is the node: nothing is known of what it has. */
-    NodeState withReplaced(Replaced next) {
+    public NodeState withReplaced(Replaced next) {
         return edit(edit -> {
             edit.replaced = next;
             edit.pool = null;
@@ -256,7 +257,7 @@ public record NodeState(
         return edit(edit -> edit.bases = next);
     }
 
-    NodeState withRefused(Incarnation other) {
+    public NodeState withRefused(Incarnation other) {
         return edit(edit -> edit.refused = other);
     }
 
@@ -288,7 +289,7 @@ public record NodeState(
     }
 
     /** The node after the first beat of a newer incarnation. */
-    NodeState reborn(Heartbeat beat, long offset) {
+    public NodeState reborn(Heartbeat beat, long offset) {
         return edit(edit -> {
             edit.incarnation = beat.incarnation();
             edit.bootId = beat.bootId();

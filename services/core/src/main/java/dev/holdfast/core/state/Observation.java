@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Trouble;
+import dev.holdfast.core.fold.GuestEdit;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.ReplicaReport;

@@ -34,19 +34,19 @@ public record Outage(
                 : new Outage(timer, fence, suspected, fenced, promoted, started, dataLoss, snapshot);
     }
 
-    Outage atSuspected(Duration elapsed) {
+    public Outage atSuspected(Duration elapsed) {
         return new Outage(since, fence, elapsed, fenced, promoted, started, dataLoss, snapshot);
     }
 
-    Outage atFenced(Duration elapsed, String by) {
+    public Outage atFenced(Duration elapsed, String by) {
         return new Outage(since, by, suspected, elapsed, promoted, started, dataLoss, snapshot);
     }
 
-    Outage atPromoted(Duration elapsed, Duration loss, String what) {
+    public Outage atPromoted(Duration elapsed, Duration loss, String what) {
         return new Outage(since, fence, suspected, fenced, elapsed, started, loss, what);
     }
 
-    Outage atStarted(Duration elapsed) {
+    public Outage atStarted(Duration elapsed) {
         return new Outage(since, fence, suspected, fenced, promoted, elapsed, dataLoss, snapshot);
     }
 }

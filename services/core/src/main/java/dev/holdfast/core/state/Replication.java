@@ -70,11 +70,11 @@ public record Replication(
             String node, String aside, long bytes, long epoch, String from, LogTimer since, String dropAsked,
             String dropWhy, String dropFailure) {
 
-        boolean is(String otherNode, String otherAside) {
+        public boolean is(String otherNode, String otherAside) {
             return node.equals(otherNode) && aside.equals(otherAside);
         }
 
-        Branch asked(String incarnation, String why) {
+        public Branch asked(String incarnation, String why) {
             return new Branch(node, aside, bytes, epoch, from, since, incarnation, why, null);
         }
 
@@ -98,12 +98,12 @@ public record Replication(
         return hold != null;
     }
 
-    Replication withHold(Hold other) {
+    public Replication withHold(Hold other) {
         return new Replication(other, taken, next, missed, dropped, problem, targets, branches);
     }
 
     /** As a new run begins. */
-    Replication anew() {
+    public Replication anew() {
         return new Replication(hold, null, null, 0, 0, null, Map.of(), branches);
     }
 
@@ -131,24 +131,24 @@ public record Replication(
                 hold, taken, next, missed, dropped, problem, Sorted.with(targets, node, target), branches);
     }
 
-    Replication withBranch(Branch branch) {
+    public Replication withBranch(Branch branch) {
         List<Branch> more = new ArrayList<>(without(branch.node(), branch.aside()));
         more.add(branch);
         return withBranches(more);
     }
 
-    Replication withoutBranch(String node, String aside) {
+    public Replication withoutBranch(String node, String aside) {
         return withBranches(without(node, aside));
     }
 
     /** As the disk of that node is gone. */
-    Replication withoutNode(String node) {
+    public Replication withoutNode(String node) {
         List<Branch> others = branches.stream().filter(branch -> !branch.node().equals(node)).toList();
         return new Replication(
                 hold, taken, next, missed, dropped, problem, Sorted.without(targets, node), others);
     }
 
-    Replication withBranches(UnaryOperator<Branch> change) {
+    public Replication withBranches(UnaryOperator<Branch> change) {
         List<Branch> next = null;
         for (int i = 0; i < branches.size(); i++) {
             Branch changed = change.apply(branches.get(i));

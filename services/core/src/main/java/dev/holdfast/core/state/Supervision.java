@@ -1,6 +1,6 @@
 package dev.holdfast.core.state;
 
-import dev.holdfast.core.guest.LifeSign;
+import dev.holdfast.core.probe.LifeSign;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,26 +55,26 @@ public record Supervision(
     }
 
     /** After news of its probe, or the end of its run. */
-    Supervision probed(Alive sign, boolean silent) {
+    public Supervision probed(Alive sign, boolean silent) {
         Maintenance next = maintenance == null
                 ? null
                 : new Maintenance(maintenance.who(), maintenance.why(), maintenance.until(), silent);
         return new Supervision(sign, next, lacks, passedOver, ends, retries, retryAt);
     }
 
-    Supervision withMaintenance(Maintenance next) {
+    public Supervision withMaintenance(Maintenance next) {
         return new Supervision(alive, next, lacks, passedOver, ends, retries, retryAt);
     }
 
     /** A node that lacks nothing any more, for which {@code what} is null, is not passed over either. */
-    Supervision withLack(String node, String what) {
+    public Supervision withLack(String node, String what) {
         return what == null
                 ? new Supervision(alive, maintenance, Sorted.without(lacks, node), others(node), ends, retries, retryAt)
                 : new Supervision(
                         alive, maintenance, Sorted.with(lacks, node, what), passedOver, ends, retries, retryAt);
     }
 
-    Supervision passingOver(String node) {
+    public Supervision passingOver(String node) {
         List<String> next =
                 Stream.concat(others(node).stream(), Stream.of(node)).toList();
         return new Supervision(alive, maintenance, lacks, next, ends, retries, retryAt);
@@ -84,23 +84,23 @@ public record Supervision(
         return passedOver.stream().filter(other -> !other.equals(node)).toList();
     }
 
-    Supervision started() {
+    public Supervision started() {
         return new Supervision(alive, maintenance, lacks, List.of(), ends, retries, retryAt);
     }
 
-    Supervision endedAt(Duration now) {
+    public Supervision endedAt(Duration now) {
         List<Duration> next = Stream.concat(ends.stream(), Stream.of(now))
                 .skip(Math.max(0, ends.size() + 1 - MANY_ENDS))
                 .toList();
         return new Supervision(alive, maintenance, lacks, passedOver, next, retries, retryAt);
     }
 
-    Supervision withRetry(int count, Duration at) {
+    public Supervision withRetry(int count, Duration at) {
         return new Supervision(alive, maintenance, lacks, passedOver, ends, count, at);
     }
 
     /** A person has seen to the guest: what went wrong before counts no more. */
-    Supervision afresh() {
+    public Supervision afresh() {
         return new Supervision(alive, maintenance, lacks, List.of(), List.of(), 0, null);
     }
 }

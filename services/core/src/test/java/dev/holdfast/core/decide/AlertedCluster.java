@@ -15,23 +15,23 @@ import java.util.List;
 import java.util.Set;
 
 /** A cluster with alerts on, whose nodes start guests, copy them and send messages while time passes. */
-final class AlertedCluster {
+public final class AlertedCluster {
 
     static final Duration SETTLE = Duration.ofMinutes(2);
 
     final Cluster cluster;
     /** Nodes that get no copies. */
-    final Set<String> unreached = new HashSet<>();
+    public final Set<String> unreached = new HashSet<>();
 
     private int seconds;
 
-    AlertedCluster(Cluster cluster) {
+    public AlertedCluster(Cluster cluster) {
         this.cluster = cluster;
         cluster.ask(new EnableAlerts(SETTLE));
         cluster.mark();
     }
 
-    void passes(int time) {
+    public void passes(int time) {
         for (int i = 0; i < time; i++) {
             cluster.beatsFor(Duration.ofSeconds(1));
             cluster.orders.carryOutAll();
@@ -57,7 +57,7 @@ final class AlertedCluster {
     }
 
     /** The guest db, which runs on a and has a copy on c, cannot be copied to that node. */
-    void copyFails(String target, int failures) {
+    public void copyFails(String target, int failures) {
         cluster.report(new ReplicaReport.ReplicationFailed(
                 "db",
                 "a",
@@ -80,14 +80,14 @@ final class AlertedCluster {
                 Instant.EPOCH));
     }
 
-    List<AlertMessage> messages() {
+    public List<AlertMessage> messages() {
         return cluster.events(AlertOrdered.class).stream()
                 .map(AlertOrdered::message)
                 .distinct()
                 .toList();
     }
 
-    List<String> subjects() {
+    public List<String> subjects() {
         return messages().stream().map(AlertMessage::subject).toList();
     }
 }

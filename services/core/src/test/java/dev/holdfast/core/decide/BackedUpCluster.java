@@ -23,24 +23,24 @@ import java.time.Instant;
 import java.util.List;
 
 /** Three nodes; the guest db answers on a, is replicated to b and c, and is backed up each day and proven each week. */
-final class BackedUpCluster {
+public final class BackedUpCluster {
 
-    static final Duration DAY = Duration.ofDays(1);
-    static final BackupPolicy DAILY = new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, Duration.ofDays(7));
-    static final BackupPolicy UNPROVEN = new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, null);
-    static final TargetFacts SAFE = new TargetFacts(true, null, null);
+    public static final Duration DAY = Duration.ofDays(1);
+    public static final BackupPolicy DAILY = new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, Duration.ofDays(7));
+    public static final BackupPolicy UNPROVEN = new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, null);
+    public static final TargetFacts SAFE = new TargetFacts(true, null, null);
 
-    final Cluster cluster = Cluster.withDbOnA();
+    public final Cluster cluster = Cluster.withDbOnA();
 
     /** The first backup is ordered. */
-    BackedUpCluster(BackupPolicy policy) {
+    public BackedUpCluster(BackupPolicy policy) {
         cluster.mark();
         cluster.declare(Guests.db().backedUp(policy));
         ticks();
     }
 
     /** The first backup is made, and proven if the policy says so. */
-    static BackedUpCluster settled(BackupPolicy policy) {
+    public static BackedUpCluster settled(BackupPolicy policy) {
         BackedUpCluster world = new BackedUpCluster(policy);
         world.made();
         if (policy.prove() != null) {
@@ -51,12 +51,12 @@ final class BackedUpCluster {
     }
 
     /** Long enough for the rules to be looked at. */
-    void ticks() {
+    public void ticks() {
         cluster.beatsFor(Duration.ofSeconds(2));
     }
 
     /** Replication goes on meanwhile. */
-    void passes(Duration time) {
+    public void passes(Duration time) {
         cluster.alertClockJumps(time);
         for (GuestState guest : cluster.state().guests().values()) {
             if (guest.phase() instanceof GuestPhase.Running running
@@ -72,7 +72,7 @@ final class BackedUpCluster {
     }
 
     /** The node of db's order reports that it is at work until the end of that time. */
-    void worksFor(Duration time) {
+    public void worksFor(Duration time) {
         cluster.alertClockJumps(time);
         underWay("db");
         passes(Duration.ZERO);
@@ -84,19 +84,19 @@ final class BackedUpCluster {
                 guest, order.node(), order.incarnation(), order.number(), new BackupProgress("reading", 1, 2)));
     }
 
-    Backups backups() {
+    public Backups backups() {
         return cluster.db().backups();
     }
 
-    BackupOrder order() {
+    public BackupOrder order() {
         return backups().order();
     }
 
-    List<Problem> problems() {
+    public List<Problem> problems() {
         return BackupFindings.problems(cluster.state(), cluster.db());
     }
 
-    static Backup backup(BackupOrder order, String id, Snapshot replica, String remarks) {
+    public static Backup backup(BackupOrder order, String id, Snapshot replica, String remarks) {
         return new Backup(
                 id,
                 order.target(),
@@ -113,11 +113,11 @@ final class BackedUpCluster {
                 remarks);
     }
 
-    static String idOf(BackupOrder order) {
+    public static String idOf(BackupOrder order) {
         return "%064x".formatted(order.number());
     }
 
-    static BackupReport.BackupMade madeReport(String guest, BackupOrder order, TargetFacts facts) {
+    public static BackupReport.BackupMade madeReport(String guest, BackupOrder order, TargetFacts facts) {
         return new BackupReport.BackupMade(
                 guest,
                 order.node(),
@@ -127,7 +127,7 @@ final class BackedUpCluster {
                 facts);
     }
 
-    static BackupReport failedReport(String guest, BackupOrder order, BackupFailure.Kind kind, String reason) {
+    public static BackupReport failedReport(String guest, BackupOrder order, BackupFailure.Kind kind, String reason) {
         return new BackupReport.BackupFailed(
                 guest,
                 order.node(),
@@ -136,7 +136,7 @@ final class BackedUpCluster {
                 new BackupFailure(kind, order.node(), reason, Instant.EPOCH));
     }
 
-    static BackupReport proofReport(String guest, BackupOrder order, Verdict verdict, String id) {
+    public static BackupReport proofReport(String guest, BackupOrder order, Verdict verdict, String id) {
         Proof proof = new Proof(
                 verdict, id, order.target(), order.node(), null, Instant.EPOCH, 2, null, null, "the probe's word");
         return verdict == Verdict.PROVEN
@@ -145,25 +145,25 @@ final class BackedUpCluster {
     }
 
     /** Returns the backup's id. */
-    String made() {
+    public String made() {
         BackupOrder order = order();
         cluster.report(madeReport("db", order, SAFE));
         ticks();
         return idOf(order);
     }
 
-    void failed(BackupFailure.Kind kind) {
+    public void failed(BackupFailure.Kind kind) {
         cluster.report(failedReport("db", order(), kind, "in a test"));
         ticks();
     }
 
-    void proved(Verdict verdict) {
+    public void proved(Verdict verdict) {
         cluster.report(proofReport("db", order(), verdict, order().backup()));
         ticks();
     }
 
     /** The owner takes the snapshot that it was asked for last. */
-    Snapshot snapshotTaken() {
+    public Snapshot snapshotTaken() {
         GuestEvent.ReplicateNow asked = cluster.last(GuestEvent.ReplicateNow.class);
         Snapshot snapshot = cluster.orders.snapshot(asked.epoch(), asked.node());
         cluster.report(new ReplicaReport.SnapshotTaken(
@@ -171,7 +171,7 @@ final class BackedUpCluster {
         return snapshot;
     }
 
-    void arrives(Snapshot snapshot, String node) {
+    public void arrives(Snapshot snapshot, String node) {
         cluster.orders.arrived("db", node, cluster.machine(node).incarnation, snapshot);
         ticks();
     }

@@ -4,7 +4,10 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Position;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Lapsed;
@@ -14,9 +17,6 @@ import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.core.event.Position;
-import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.state.AlertClock;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
@@ -35,13 +35,13 @@ import java.util.Map;
  * A cluster played in memory: one log with offsets, machines with clocks of their own that read and acknowledge as
  * real ones do, and the decision maker that reads all of it. Time passes only when a test says so.
  */
-final class Cluster {
+public final class Cluster {
 
     static final String TOPIC_ID = "topic-1";
-    static final Timing TIMING = Timing.FAST;
+    public static final Timing TIMING = Timing.FAST;
 
-    final Map<String, Machine> machines = new LinkedHashMap<>();
-    final Orders orders = new Orders(this);
+    public final Map<String, Machine> machines = new LinkedHashMap<>();
+    public final Orders orders = new Orders(this);
     private final List<Input> inputs = new ArrayList<>();
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<String, Long> otherTopics = new LinkedHashMap<>();
@@ -61,30 +61,30 @@ final class Cluster {
     }
 
     /** Nothing was read yet. */
-    static Cluster withoutSettings(String... voters) {
+    public static Cluster withoutSettings(String... voters) {
         return new Cluster(List.of(voters));
     }
 
     /** Settings are read, nobody has beaten yet. */
-    static Cluster initialised(String... voters) {
+    public static Cluster initialised(String... voters) {
         Cluster cluster = withoutSettings(voters);
         cluster.read("cluster.settings", "cluster", cluster.settings(1, TIMING));
         return cluster;
     }
 
     /** Three nodes that have beaten for two seconds. */
-    static Cluster ofThree() {
+    public static Cluster ofThree() {
         return beating("a", "b", "c");
     }
 
-    static Cluster beating(String... voters) {
+    public static Cluster beating(String... voters) {
         Cluster cluster = initialised(voters);
         cluster.beatsFor(Duration.ofSeconds(2));
         return cluster;
     }
 
     /** Three nodes and d, which was added since and is no voter; the guest db answers on a and is replicated to all others. */
-    static Cluster withDbOnAAndNonVoter() {
+    public static Cluster withDbOnAAndNonVoter() {
         Cluster cluster = withDbOnA();
         cluster.members("d");
         cluster.beatsFor(Duration.ofSeconds(2));
@@ -93,7 +93,7 @@ final class Cluster {
     }
 
     /** Somebody asks that these be the nodes beside the voters; machines there are of all that ever were named. */
-    void members(String... others) {
+    public void members(String... others) {
         List<NonVoter> all = new ArrayList<>();
         for (String name : others) {
             all.add(new NonVoter(name, voters.size() + all.size() + 1, null));
@@ -108,7 +108,7 @@ final class Cluster {
     }
 
     /** Three nodes; the guest db answers on a and is replicated to b and c. */
-    static Cluster withDbOnA() {
+    public static Cluster withDbOnA() {
         Cluster cluster = ofThree();
         cluster.declare(Guests.db());
         cluster.orders.carryOutAll();
@@ -116,7 +116,7 @@ final class Cluster {
         return cluster;
     }
 
-    ClusterSettings settings(long version, Timing timing) {
+    public ClusterSettings settings(long version, Timing timing) {
         return new ClusterSettings(
                 version, "cluster-1", TOPIC_ID, voters, timing, ClusterSettings.COLD_START_WAIT,
                 ClusterSettings.SUSPECT_ROUNDS, "test", "test");
@@ -125,19 +125,19 @@ final class Cluster {
     // ---- time and the log
 
     /** Time passes and nobody writes. */
-    void silenceFor(Duration time) {
+    public void silenceFor(Duration time) {
         world = world.plus(time);
     }
 
     /** Hours pass for alerts and claims alone, without their heartbeats. */
-    void alertClockJumps(Duration time) {
+    public void alertClockJumps(Duration time) {
         AlertClock later = new AlertClock(state.clock().now().plus(time), state.clock().marks());
         state = ClusterView.of(state)
                 .with(new Progress(state.nextOffset(), state.decisions(), later), state.nodes(), state.guests());
     }
 
     /** The machines that are up, or the ones named, beat in turn for that long. */
-    void beatsFor(Duration time, String... names) {
+    public void beatsFor(Duration time, String... names) {
         List<String> beating = names.length > 0 ? Arrays.asList(names) : List.copyOf(machines.keySet());
         Duration end = world.plus(time);
         while (world.compareTo(end) < 0) {
@@ -147,12 +147,12 @@ final class Cluster {
     }
 
     /** One beat, acknowledged to its writer and read by every other machine at once. */
-    long beat(String name) {
+    public long beat(String name) {
         return append(nextBeat(name), true);
     }
 
     /** One beat that the log took; the others have not read it yet, and its writer has no acknowledgement. */
-    long beatUnread(String name) {
+    public long beatUnread(String name) {
         return append(nextBeat(name), false);
     }
 
@@ -195,12 +195,12 @@ final class Cluster {
     }
 
     /** Foreign bytes on the heartbeat log. */
-    void appendUnreadable() {
+    public void appendUnreadable() {
         readLog("", new Unreadable("not Avro"));
     }
 
     /** Records that the decision maker will never see. */
-    void logLoses(int records) {
+    public void logLoses(int records) {
         logEnd += records;
     }
 
@@ -209,7 +209,7 @@ final class Cluster {
         logEnd = offset;
     }
 
-    void lapse(String name, Lapsed.Reason reason) {
+    public void lapse(String name, Lapsed.Reason reason) {
         Machine machine = machine(name);
         machine.up = false;
         readLog(name, new Lapsed(name, machine.incarnation, reason, machine.clock(world), "in a test"));
@@ -219,65 +219,65 @@ final class Cluster {
         readLog(lapsed.node(), lapsed);
     }
 
-    void crash(String... names) {
+    public void crash(String... names) {
         Arrays.stream(names).forEach(name -> machine(name).up = false);
     }
 
     /** Power comes back: the next incarnation beats once. */
-    void reboot(String name) {
+    public void reboot(String name) {
         machine(name).reboot(world);
         beat(name);
     }
 
     /** The services come back within the same boot. */
-    void restart(String name) {
+    public void restart(String name) {
         machine(name).restart();
         beat(name);
     }
 
     /** Crash, and beats of the others until T is proven. */
-    void crashUntilFenced(String name) {
+    public void crashUntilFenced(String name) {
         crash(name);
         beatsFor(TIMING.silenceUntilFenced().plusSeconds(1));
     }
 
     /** Crash, and beats of the others until the silence is noticed. */
-    void crashUntilSuspect(String name) {
+    public void crashUntilSuspect(String name) {
         crash(name);
         beatsFor(TIMING.beat().multipliedBy(ClusterSettings.SUSPECT_ROUNDS + 2L));
     }
 
     // ---- other topics
 
-    void declare(GuestSpec spec) {
+    public void declare(GuestSpec spec) {
         read("guest.specs", spec.name(), new GuestSpecChange(nextId(), "test", "test", Instant.EPOCH, spec));
     }
 
     /** Asks, and returns the id of the command. */
-    String ask(OperatorCommand.Request request) {
+    public String ask(OperatorCommand.Request request) {
         String id = nextId();
         ask(id, request);
         return id;
     }
 
-    void ask(String id, OperatorCommand.Request request) {
+    public void ask(String id, OperatorCommand.Request request) {
         read("operator.commands", request.target(),
                 new OperatorCommand(id, "test", "because", Instant.EPOCH, request));
     }
 
     /** Asks in that person's name, with what they saw or null, and returns the answer. */
-    ClusterEvent.CommandAnswered ask(String who, OperatorCommand.Request request, Seen seen) {
+    public ClusterEvent.CommandAnswered ask(String who, OperatorCommand.Request request, Seen seen) {
         read("operator.commands", request.target(),
                 new OperatorCommand(nextId(), who, "because", Instant.EPOCH, request, seen));
         return last(ClusterEvent.CommandAnswered.class);
     }
 
     /** Snapshots of the running guest reach these nodes. */
-    void replicated(String guest, String... targets) {
+    public void replicated(String guest, String... targets) {
         orders.replicate(guest, targets);
     }
 
-    void report(Message report) {
+    public void report(Message report) {
         read("reports", "", report);
     }
 
@@ -292,7 +292,7 @@ final class Cluster {
         decide(input);
     }
 
-    void read(String topic, String key, Message message) {
+    public void read(String topic, String key, Message message) {
         long offset = otherTopics.merge(topic, 1L, Long::sum) - 1;
         decide(new Input(new Position(topic, offset), false, key, message));
     }
@@ -307,61 +307,61 @@ final class Cluster {
 
     // ---- what came of it
 
-    Machine machine(String name) {
+    public Machine machine(String name) {
         return machines.get(name);
     }
 
-    Duration world() {
+    public Duration world() {
         return world;
     }
 
-    long logEnd() {
+    public long logEnd() {
         return logEnd;
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return state;
     }
 
-    NodeState node(String name) {
+    public NodeState node(String name) {
         return state.node(name);
     }
 
-    GuestState guest(String name) {
+    public GuestState guest(String name) {
         return state.guests().get(name);
     }
 
-    GuestState db() {
+    public GuestState db() {
         return guest("db");
     }
 
-    List<Input> inputs() {
+    public List<Input> inputs() {
         return List.copyOf(inputs);
     }
 
     /** From here on {@link #events} tells only what is new. */
-    void mark() {
+    public void mark() {
         mark = decisions.size();
     }
 
-    List<Decision> decisions() {
+    public List<Decision> decisions() {
         return List.copyOf(decisions.subList(mark, decisions.size()));
     }
 
-    List<Event> events() {
+    public List<Event> events() {
         return decisions().stream().map(Decision::event).toList();
     }
 
-    <E extends Event> List<E> events(Class<E> kind) {
+    public <E extends Event> List<E> events(Class<E> kind) {
         return events().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    <E extends Event> E last(Class<E> kind) {
+    public <E extends Event> E last(Class<E> kind) {
         return events(kind).getLast();
     }
 
     /** The node a guest was last told to start on. */
-    String startedOn() {
+    public String startedOn() {
         return last(GuestEvent.StartGuest.class).node();
     }
 }

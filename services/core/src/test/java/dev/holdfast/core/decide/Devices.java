@@ -22,17 +22,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The fence devices of a played cluster, and the nodes that run agents on them. Each node has a BMC; a also has an outlet. */
-final class Devices {
+public final class Devices {
 
-    static final Duration POWER_ON_AFTER = Duration.ofSeconds(30);
-    static final Duration TIMEOUT = Duration.ofSeconds(2);
+    public static final Duration POWER_ON_AFTER = Duration.ofSeconds(30);
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
     static final FenceLevel PDU =
             new FenceLevel("pdu", "fence_apc_snmp", Map.of("ip", "10.77.9.20"), Map.of(), List.of("4"), TIMEOUT);
 
     private final Cluster cluster;
 
     /** Puts the levels in force. None is tested yet. */
-    Devices(Cluster cluster, Duration patience, Duration powerOnAfter) {
+    public Devices(Cluster cluster, Duration patience, Duration powerOnAfter) {
         this.cluster = cluster;
         Map<String, List<FenceLevel>> nodes = new HashMap<>();
         cluster.machines
@@ -41,21 +41,21 @@ final class Devices {
         set(new FencingSettings(patience, powerOnAfter, null, nodes));
     }
 
-    Devices(Cluster cluster) {
+    public Devices(Cluster cluster) {
         this(cluster, null, POWER_ON_AFTER);
     }
 
-    static FenceLevel bmc(String node) {
+    public static FenceLevel bmc(String node) {
         return new FenceLevel(
                 "bmc", "fence_ipmilan", Map.of("ip", "bmc-" + node), Map.of("password", "bmc"), List.of(), TIMEOUT);
     }
 
-    static String guid(String node) {
+    public static String guid(String node) {
         return node + "123456789abcdef0011223344556677";
     }
 
     /** Asks for these settings. If they come into force, the nodes take them on and say so. */
-    void set(FencingSettings fencing) {
+    public void set(FencingSettings fencing) {
         ClusterSettings next = cluster.state().settings().nextWithFencing(fencing, "test", "test");
         cluster.read("cluster.settings", "cluster", next);
         if (cluster.state().settings().equals(next)) {
@@ -65,7 +65,7 @@ final class Devices {
     }
 
     /** Asks for other levels of one node. */
-    void set(String node, FenceLevel... levels) {
+    public void set(String node, FenceLevel... levels) {
         FencingSettings now = cluster.state().settings().fencing();
         Map<String, List<FenceLevel>> nodes = new HashMap<>(now.nodes());
         nodes.put(node, List.of(levels));
@@ -73,14 +73,14 @@ final class Devices {
     }
 
     /** The node names its BMC, and all others read the same one as on. */
-    Devices withOwnBmc(String node) {
+    public Devices withOwnBmc(String node) {
         cluster.machines
                 .keySet()
                 .forEach(by -> read(node, "bmc", by, by.equals(node) ? Power.UNKNOWN : Power.ON, guid(node)));
         return this;
     }
 
-    void read(String node, String level, String by, Power power, String machine) {
+    public void read(String node, String level, String by, Power power, String machine) {
         String digest = cluster.state()
                 .settings()
                 .fencing()
@@ -91,7 +91,7 @@ final class Devices {
     }
 
     /** The node that was asked says that the first level of the order reads off. */
-    void prove(FenceNode order) {
+    public void prove(FenceNode order) {
         cluster.report(new FenceReport(
                 order.node(),
                 order.incarnation(),
@@ -103,7 +103,7 @@ final class Devices {
                 Duration.ofMillis(900)));
     }
 
-    void prove() {
+    public void prove() {
         prove(cluster.last(FenceNode.class));
     }
 
@@ -112,18 +112,18 @@ final class Devices {
                 order.node(), order.incarnation(), false, order.by(), "no answer", order.order(), "", TIMEOUT));
     }
 
-    void fail() {
+    public void fail() {
         fail(cluster.last(FenceNode.class));
     }
 
     /** Answers the newest order to switch on. */
-    void switchOn(boolean works) {
+    public void switchOn(boolean works) {
         PowerOnNode order = cluster.last(PowerOnNode.class);
         cluster.report(new PowerOnReport(order.node(), order.order(), order.by(), works, works ? "on" : "no answer"));
     }
 
     /** The nodes that are up beat until one more such event is decided, and at most for three minutes. */
-    <E extends Event> E await(Class<E> kind) {
+    public <E extends Event> E await(Class<E> kind) {
         int before = cluster.events(kind).size();
         for (int beats = 0; beats < 360 && cluster.events(kind).size() == before; beats++) {
             cluster.beatsFor(Cluster.TIMING.beat());
@@ -134,11 +134,11 @@ final class Devices {
         return cluster.last(kind);
     }
 
-    LevelState level(String node, String level) {
+    public LevelState level(String node, String level) {
         return cluster.node(node).fencing().levels().get(level);
     }
 
-    ClusterEvent.CommandAnswered ask(OperatorCommand.Request request) {
+    public ClusterEvent.CommandAnswered ask(OperatorCommand.Request request) {
         return cluster.ask("ann", request, null);
     }
 }

@@ -13,40 +13,40 @@ import java.util.List;
 import java.util.Map;
 
 /** Specifications for tests. */
-final class Guests {
+public final class Guests {
 
     /** Two restarts after 1 s and 2 s of log time, then one relocation. */
-    static final RestartPolicy PATIENT = new RestartPolicy(
+    public static final RestartPolicy PATIENT = new RestartPolicy(
             2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1, Duration.ofHours(1));
 
     private Guests() {}
 
-    static GuestSpec db() {
+    public static GuestSpec db() {
         return named("db");
     }
 
-    static GuestSpec named(String name) {
+    public static GuestSpec named(String name) {
         return spec(name, null, NodeRules.ANY, PATIENT);
     }
 
-    static GuestSpec namedOn(String name, String preferred) {
+    public static GuestSpec namedOn(String name, String preferred) {
         return spec(name, null, new NodeRules(List.of(), List.of(preferred), false, true), PATIENT);
     }
 
-    static GuestSpec losingAtMost(Duration maxDataLoss) {
+    public static GuestSpec losingAtMost(Duration maxDataLoss) {
         return spec("db", maxDataLoss, NodeRules.ANY, PATIENT);
     }
 
-    static GuestSpec preferring(String... nodes) {
+    public static GuestSpec preferring(String... nodes) {
         return spec("db", null, new NodeRules(List.of(), List.of(nodes), false, true), PATIENT);
     }
 
     /** Goes back to the first of these that is there. */
-    static GuestSpec belongingOn(String... nodes) {
+    public static GuestSpec belongingOn(String... nodes) {
         return spec("db", null, new NodeRules(List.of(), List.of(nodes), true, true), PATIENT);
     }
 
-    static GuestSpec allowedOn(String... nodes) {
+    public static GuestSpec allowedOn(String... nodes) {
         return spec("db", null, new NodeRules(List.of(nodes), List.of(), false, true), PATIENT);
     }
 
@@ -54,7 +54,7 @@ final class Guests {
         return spec("db", null, new NodeRules(List.of(), List.of(), false, false), PATIENT);
     }
 
-    static GuestSpec restarting(RestartPolicy policy) {
+    public static GuestSpec restarting(RestartPolicy policy) {
         return spec("db", null, NodeRules.ANY, policy);
     }
 

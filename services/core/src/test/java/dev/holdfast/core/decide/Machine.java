@@ -11,25 +11,25 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One node as a test plays it: its own clock, what it has read, what was acknowledged to it, what it runs. */
-final class Machine {
+public final class Machine {
 
     final String name;
-    final Map<String, Heartbeat.Seen> seen = new TreeMap<>();
+    public final Map<String, Heartbeat.Seen> seen = new TreeMap<>();
     final Map<String, Long> running = new TreeMap<>();
-    Incarnation incarnation = new Incarnation(1, 1);
-    String bootId;
+    public Incarnation incarnation = new Incarnation(1, 1);
+    public String bootId;
     String topicId = Cluster.TOPIC_ID;
-    String guardKind = "process";
-    Duration lease;
-    Duration wd;
-    long settingsVersion = 1;
-    PoolHealth pool;
-    MachineHost host;
-    NodeRoles roles;
-    long seq;
-    long ackedSeq;
-    long acked = -1;
-    boolean up = true;
+    public String guardKind = "process";
+    public Duration lease;
+    public Duration wd;
+    public long settingsVersion = 1;
+    public PoolHealth pool;
+    public MachineHost host;
+    public NodeRoles roles;
+    public long seq;
+    public long ackedSeq;
+    public long acked = -1;
+    public boolean up = true;
     Duration lastSentAt;
     private Duration clockAhead;
 
@@ -42,12 +42,12 @@ final class Machine {
     }
 
     /** What this machine's clock shows when the world's shows that. */
-    Duration clock(Duration world) {
+    public Duration clock(Duration world) {
         return world.plus(clockAhead);
     }
 
     /** A new boot: another clock, another boot id, nothing running. */
-    void reboot(Duration world) {
+    public void reboot(Duration world) {
         incarnation = new Incarnation(incarnation.boot() + 1, 1);
         bootId = name + "-boot-" + incarnation.boot();
         clockAhead = Duration.ofSeconds(1).minus(world);
@@ -61,7 +61,7 @@ final class Machine {
     }
 
     /** The node takes on settings, in its next beat. */
-    void takesOn(ClusterSettings settings) {
+    public void takesOn(ClusterSettings settings) {
         settingsVersion = settings.version();
         lease = settings.timing().lease();
         wd = settings.timing().wd();

@@ -1,40 +1,40 @@
 package dev.holdfast.core.decide;
 
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.guest.LifeSign;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.probe.LifeSign;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** What nodes of this release report about themselves and their guests. */
-final class NodeReports {
+public final class NodeReports {
 
     static final long MEMORY = 8L << 30;
 
     private NodeReports() {}
 
     /** Every node says that it lacks nothing, and the rules of this release apply. */
-    static Cluster ready(Cluster cluster) {
+    public static Cluster ready(Cluster cluster) {
         cluster.machines.keySet().forEach(node -> lacks(cluster, node, Map.of()));
         cluster.mark();
         return cluster;
     }
 
-    static void lacks(Cluster cluster, String node, Map<String, String> lacks) {
+    public static void lacks(Cluster cluster, String node, Map<String, String> lacks) {
         Machine machine = cluster.machine(node);
         cluster.report(new ReadinessReport(node, machine.incarnation, machine.clock(cluster.world()), MEMORY, lacks));
     }
 
-    static void alive(Cluster cluster, LifeSign sign) {
+    public static void alive(Cluster cluster, LifeSign sign) {
         Runner runner = cluster.db().runners().getFirst();
         cluster.report(new GuestReport.GuestAlive(
                 "db", runner.epoch(), runner.node(), runner.incarnation(), clock(cluster, runner), sign, "in a test"));
     }
 
-    static void shutsDown(Cluster cluster) {
+    public static void shutsDown(Cluster cluster) {
         Runner runner = cluster.db().runners().getFirst();
         cluster.machine(runner.node()).running.remove("db");
         cluster.report(new GuestReport.GuestStopped(
@@ -49,7 +49,7 @@ final class NodeReports {
     }
 
     /** Time passes and orders are carried out, but these nodes refuse every start. */
-    static void passes(Cluster cluster, int seconds, String... refusing) {
+    public static void passes(Cluster cluster, int seconds, String... refusing) {
         for (int second = 0; second < seconds; second++) {
             cluster.beatsFor(Duration.ofSeconds(1));
             while (!cluster.orders.open().isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Carries the decision maker's orders out as recovery and replication would, and reports. */
-final class Orders {
+public final class Orders {
 
     private static final int MOST_STEPS = 100;
 
@@ -37,12 +37,12 @@ final class Orders {
     }
 
     /** Orders not carried out so far, oldest first. */
-    List<GuestEvent.GuestOrder> open() {
+    public List<GuestEvent.GuestOrder> open() {
         return List.copyOf(open);
     }
 
     /** Carries out whatever machines that are up were told, and what follows from it, until nothing is left. */
-    void carryOutAll() {
+    public void carryOutAll() {
         for (int steps = 0; steps < MOST_STEPS; steps++) {
             GuestEvent.GuestOrder next = open.stream().filter(this::isUp).findFirst().orElse(null);
             if (next == null) {
@@ -55,12 +55,12 @@ final class Orders {
     }
 
     /** Carries out the oldest open order. */
-    void carryOutNext() {
+    public void carryOutNext() {
         carryOut(open.removeFirst());
     }
 
     /** Nobody carries out what is open now. */
-    void forgetAll() {
+    public void forgetAll() {
         open.clear();
     }
 
@@ -92,19 +92,19 @@ final class Orders {
         }
     }
 
-    void started(GuestEvent.StartGuest start) {
+    public void started(GuestEvent.StartGuest start) {
         cluster.machine(start.node()).running.put(start.guest(), start.epoch());
         cluster.report(new GuestReport.GuestStarted(
                 start.guest(), start.epoch(), start.node(), start.incarnation(), clock(start.node()), 4711));
     }
 
     /** The newest start was refused or failed. */
-    void startFailed(String guest, boolean refused) {
+    public void startFailed(String guest, boolean refused) {
         startFailed(guest, refused, false);
     }
 
     /** The newest start was refused, as nothing of the guest is on that node. */
-    void noVolume(String guest) {
+    public void noVolume(String guest) {
         startFailed(guest, true, true);
     }
 
@@ -125,7 +125,7 @@ final class Orders {
     }
 
     /** The newest stop came to nothing: the guest is not known to be dead. */
-    void stopFailed(String guest) {
+    public void stopFailed(String guest) {
         open.removeIf(order -> order instanceof GuestEvent.StopGuest && order.guest().equals(guest));
         Runner runner = cluster.guest(guest).runners().getFirst();
         cluster.report(new GuestReport.StopFailed(
@@ -138,14 +138,14 @@ final class Orders {
     }
 
     /** The probe of the running guest says so. */
-    void answers(String guest, boolean answering) {
+    public void answers(String guest, boolean answering) {
         Runner runner = cluster.guest(guest).runners().getFirst();
         cluster.report(new GuestReport.GuestHealth(
                 guest, runner.epoch(), runner.node(), runner.incarnation(), clock(runner.node()), answering, "probe"));
     }
 
     /** The guest ends by itself, after its start was confirmed if that is still open. */
-    void crashes(String guest) {
+    public void crashes(String guest) {
         open.stream()
                 .filter(order -> order instanceof GuestEvent.StartGuest && order.guest().equals(guest))
                 .map(GuestEvent.StartGuest.class::cast)
@@ -157,18 +157,18 @@ final class Orders {
         stopped(cluster.guest(guest).runners().getFirst(), guest, false);
     }
 
-    void stopped(Runner runner, String guest, boolean asked) {
+    public void stopped(Runner runner, String guest, boolean asked) {
         cluster.machine(runner.node()).running.remove(guest);
         cluster.report(new GuestReport.GuestStopped(
                 guest, runner.epoch(), runner.node(), runner.incarnation(), clock(runner.node()), asked, "exit 0"));
     }
 
-    void promoted(GuestEvent.PromoteReplica promote) {
+    public void promoted(GuestEvent.PromoteReplica promote) {
         cluster.report(new ReplicaReport.ReplicaPromoted(
                 promote.guest(), promote.node(), promote.incarnation(), promote.epoch(), promote.minimum()));
     }
 
-    void promoteFailed(GuestEvent.PromoteReplica promote) {
+    public void promoteFailed(GuestEvent.PromoteReplica promote) {
         open.remove(promote);
         cluster.report(new ReplicaReport.PromoteFailed(
                 promote.guest(), promote.node(), promote.incarnation(), promote.epoch(), "in a test"));
@@ -182,7 +182,7 @@ final class Orders {
         }
     }
 
-    Snapshot takeLast(GuestEvent.ReplicateFinal order) {
+    public Snapshot takeLast(GuestEvent.ReplicateFinal order) {
         Snapshot snapshot = snapshot(order.epoch(), order.node());
         cluster.report(new ReplicaReport.SnapshotTaken(
                 order.guest(), order.node(), order.incarnation(), snapshot, 0, true));
@@ -190,12 +190,12 @@ final class Orders {
         return snapshot;
     }
 
-    void arrived(String guest, String target, Incarnation incarnation, Snapshot snapshot) {
+    public void arrived(String guest, String target, Incarnation incarnation, Snapshot snapshot) {
         cluster.report(new ReplicaReport.Replicated(
                 guest, target, incarnation, snapshot, 1000, Duration.ofMillis(10)));
     }
 
-    Snapshot snapshot(long epoch, String owner) {
+    public Snapshot snapshot(long epoch, String owner) {
         snapshots++;
         Machine machine = cluster.machine(owner);
         return new Snapshot(

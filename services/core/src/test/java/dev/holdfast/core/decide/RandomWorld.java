@@ -24,14 +24,14 @@ import java.util.function.Consumer;
  * power fails, links are cut, beats and reports are late or lost, orders are carried out late. A guest on a machine
  * that is cut off lives as long as lease and watchdog let it, and no decision may start another one by then.
  */
-final class RandomWorld {
+public final class RandomWorld {
 
     private static final String[] GUESTS = {"db", "web"};
 
     /** A guest's process. */
     private record Process(String guest, String node, long epoch) {}
 
-    final Cluster cluster;
+    public final Cluster cluster;
     final Random random;
     private final Ledger ledger = new Ledger();
     private final List<GuestEvent.GuestOrder> orders = new ArrayList<>();
@@ -41,9 +41,9 @@ final class RandomWorld {
     private final Map<String, Long> floors = new HashMap<>();
     private int read;
     private long snapshots;
-    int starts;
+    public int starts;
 
-    RandomWorld(long seed, String... voters) {
+    public RandomWorld(long seed, String... voters) {
         random = new Random(seed);
         cluster = Cluster.beating(voters);
         for (String guest : GUESTS) {
@@ -52,7 +52,7 @@ final class RandomWorld {
     }
 
     /** One thing happens, and nothing may run twice. */
-    void step() {
+    public void step() {
         cluster.silenceFor(Duration.ofMillis(random.nextInt(400)));
         killWhatOutlivedItsLease();
         happen(random.nextInt(1000));

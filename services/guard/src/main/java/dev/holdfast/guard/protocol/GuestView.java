@@ -1,7 +1,7 @@
 package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.List;
 

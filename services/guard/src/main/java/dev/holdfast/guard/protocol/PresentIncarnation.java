@@ -1,7 +1,7 @@
 package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.clock.ClockReading;
+import dev.holdfast.host.clock.ClockReading;
 import java.util.Map;
 
 /**

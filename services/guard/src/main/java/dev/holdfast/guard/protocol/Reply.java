@@ -4,7 +4,7 @@ import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

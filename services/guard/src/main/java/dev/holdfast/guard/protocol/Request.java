@@ -1,8 +1,8 @@
 package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.clock.TimeLeft;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.clock.TimeLeft;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.Map;
 

@@ -2,7 +2,9 @@ package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.process.Account;
+import dev.holdfast.host.network.GuestAddress;
+import dev.holdfast.host.network.Tap;
+import dev.holdfast.host.process.Account;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,12 @@ package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.clock.ClockReading;
-import dev.holdfast.guard.clock.TimeLeft;
-import dev.holdfast.guard.process.Account;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.clock.ClockReading;
+import dev.holdfast.host.clock.TimeLeft;
+import dev.holdfast.host.network.GuestAddress;
+import dev.holdfast.host.network.Tap;
+import dev.holdfast.host.process.Account;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.protocol.GuestAddress;
+import dev.holdfast.host.network.GuestAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.machine.DurableFile;
+import dev.holdfast.host.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.protocol.Frames;
 import dev.holdfast.guard.protocol.Reply;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.clock.MachineClock;
-import dev.holdfast.guard.process.NativeCalls;
+import dev.holdfast.host.clock.MachineClock;
+import dev.holdfast.host.process.NativeCalls;
 import java.time.Duration;
 
 /**

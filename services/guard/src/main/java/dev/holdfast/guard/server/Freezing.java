@@ -1,8 +1,8 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

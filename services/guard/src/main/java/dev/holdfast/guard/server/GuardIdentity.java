@@ -1,6 +1,6 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessIdentity;
 
 /**
  * Who this guard is.

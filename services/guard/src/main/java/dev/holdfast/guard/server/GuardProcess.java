@@ -1,16 +1,16 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.guard.Endpoint;
-import dev.holdfast.guard.clock.LeaseClock;
-import dev.holdfast.guard.clock.SystemClock;
-import dev.holdfast.guard.process.ChildWatch;
-import dev.holdfast.guard.process.ControlGroup;
-import dev.holdfast.guard.process.MarkerSearch;
-import dev.holdfast.guard.process.MemoryLock;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ParentBound;
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.watchdog.DeviceFeeder;
+import dev.holdfast.host.clock.LeaseClock;
+import dev.holdfast.host.clock.SystemClock;
+import dev.holdfast.host.process.ChildWatch;
+import dev.holdfast.host.process.ControlGroup;
+import dev.holdfast.host.process.MarkerSearch;
+import dev.holdfast.host.process.MemoryLock;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,9 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.core.node.HostInterface;
-import dev.holdfast.guard.network.InterfaceList;
-import dev.holdfast.guard.network.Interfaces;
-import dev.holdfast.guard.protocol.GuestAddress;
+import dev.holdfast.host.network.GuestAddress;
+import dev.holdfast.host.network.InterfaceList;
+import dev.holdfast.host.network.Interfaces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.core.guest.ResourceLimits;
-import dev.holdfast.guard.process.ControlGroup;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.host.process.ControlGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

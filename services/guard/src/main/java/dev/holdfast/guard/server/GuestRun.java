@@ -1,13 +1,13 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

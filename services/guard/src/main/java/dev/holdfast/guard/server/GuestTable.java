@@ -2,13 +2,13 @@ package dev.holdfast.guard.server;
 
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guest.GuestLimit;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.guard.process.ProcessTable;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

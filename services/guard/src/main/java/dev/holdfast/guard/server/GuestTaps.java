@@ -1,7 +1,7 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.network.BridgedTaps;
-import dev.holdfast.guard.protocol.Tap;
+import dev.holdfast.host.network.BridgedTaps;
+import dev.holdfast.host.network.Tap;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;

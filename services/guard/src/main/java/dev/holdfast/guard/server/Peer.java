@@ -1,7 +1,7 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.protocol.Reply;
+import dev.holdfast.host.process.ProcessIdentity;
 
 /** One connected client as the guard sees it. Used by the guard's thread only. */
 interface Peer {

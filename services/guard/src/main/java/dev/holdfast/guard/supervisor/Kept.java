@@ -1,9 +1,9 @@
 package dev.holdfast.guard.supervisor;
 
-import dev.holdfast.guard.process.ChildWatch;
-import dev.holdfast.guard.process.Markers;
-import dev.holdfast.guard.process.ProcessIdentity;
 import dev.holdfast.guard.server.Log;
+import dev.holdfast.host.process.ChildWatch;
+import dev.holdfast.host.process.Markers;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

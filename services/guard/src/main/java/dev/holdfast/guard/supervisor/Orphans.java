@@ -1,9 +1,9 @@
 package dev.holdfast.guard.supervisor;
 
-import dev.holdfast.guard.process.MarkerSearch;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.guard.process.ProcessTable;
+import dev.holdfast.host.process.MarkerSearch;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessTable;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.guard.supervisor;
 
-import dev.holdfast.guard.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

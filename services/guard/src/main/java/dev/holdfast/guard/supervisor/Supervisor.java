@@ -1,16 +1,16 @@
 package dev.holdfast.guard.supervisor;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.guard.process.ChildWatch;
-import dev.holdfast.guard.process.ControlGroup;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.guard.process.ParentBound;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.guard.process.ProcessTable;
-import dev.holdfast.guard.process.ServiceManager;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.guard.watchdog.DeviceStop;
+import dev.holdfast.host.process.ChildWatch;
+import dev.holdfast.host.process.ControlGroup;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessTable;
+import dev.holdfast.host.process.ServiceManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdfast.guard.supervisor;
 
-import dev.holdfast.guard.process.MemoryLock;
-import dev.holdfast.guard.process.NativeCalls;
 import dev.holdfast.guard.server.Log;
+import dev.holdfast.host.process.MemoryLock;
+import dev.holdfast.host.process.NativeCalls;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -2,9 +2,9 @@ package dev.holdfast.guard.watchdog;
 
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.guard.WatchdogDevice;
-import dev.holdfast.guard.process.KernelSocket;
-import dev.holdfast.guard.process.WatchdogDriver;
-import dev.holdfast.guard.process.WatchdogFile;
+import dev.holdfast.host.process.KernelSocket;
+import dev.holdfast.host.process.WatchdogDriver;
+import dev.holdfast.host.process.WatchdogFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

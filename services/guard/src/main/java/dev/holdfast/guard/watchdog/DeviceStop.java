@@ -1,7 +1,7 @@
 package dev.holdfast.guard.watchdog;
 
-import dev.holdfast.guard.process.WatchdogDriver;
-import dev.holdfast.guard.process.WatchdogFile;
+import dev.holdfast.host.process.WatchdogDriver;
+import dev.holdfast.host.process.WatchdogFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

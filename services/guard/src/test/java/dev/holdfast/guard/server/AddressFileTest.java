@@ -2,7 +2,7 @@ package dev.holdfast.guard.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.guard.protocol.GuestAddress;
+import dev.holdfast.host.network.GuestAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.protocol.GuestAddress;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.host.network.GuestAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.holdfast.guard.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.guard.process.MarkerSearch;
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.guard.process.ProcessTable;
+import dev.holdfast.host.process.MarkerSearch;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessTable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;

@@ -2,9 +2,9 @@ package dev.holdfast.guard.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.guard.process.ProcessEntry;
-import dev.holdfast.guard.process.ProcessIdentity;
-import dev.holdfast.guard.process.ProcessTable;
+import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.ProcessTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.process.KernelSocket;
-import dev.holdfast.guard.process.WatchdogDriver;
+import dev.holdfast.host.process.KernelSocket;
+import dev.holdfast.host.process.WatchdogDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

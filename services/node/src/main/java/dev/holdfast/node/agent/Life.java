@@ -1,9 +1,10 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
-import dev.holdfast.core.decide.SettingsRule;
+import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.guard.Refusal;

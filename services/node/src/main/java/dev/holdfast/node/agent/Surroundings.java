@@ -1,13 +1,14 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.roles.NodeRoles;
-import dev.holdfast.guard.clock.ClockReading;
-import dev.holdfast.guard.clock.LeaseClock;
-import dev.holdfast.guard.clock.WitnessClock;
+import dev.holdfast.host.clock.ClockReading;
+import dev.holdfast.host.clock.LeaseClock;
+import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import java.nio.file.Path;

@@ -2,6 +2,14 @@ package dev.holdfast.node.alerts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.alerts.Alert;
+import dev.holdfast.alerts.Channel;
+import dev.holdfast.alerts.HttpSender;
+import dev.holdfast.alerts.MailSender;
+import dev.holdfast.alerts.Outcome;
+import dev.holdfast.alerts.Receivers;
+import dev.holdfast.alerts.ReceiversFile;
+import dev.holdfast.alerts.UnusableReceivers;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.alert.AlertMessage.Kind;
 import java.io.IOException;
@@ -51,19 +59,6 @@ public final class SenderMain {
             // Its message may hold a secret.
             return Outcome.failed(channel, "unexpected " + unexpected.getClass().getName());
         }
-    }
-
-    /** What {@link #main} reads. */
-    static Properties input(Alert alert) {
-        Properties input = new Properties();
-        input.setProperty("id", alert.id());
-        input.setProperty("cluster", alert.cluster());
-        input.setProperty("node", alert.node());
-        input.setProperty("kind", alert.kind().name());
-        input.setProperty("headline", alert.headline());
-        input.setProperty("subjects", String.join(" ", alert.subjects()));
-        input.setProperty("text", alert.text());
-        return input;
     }
 
     private static Alert alert(Properties input) {

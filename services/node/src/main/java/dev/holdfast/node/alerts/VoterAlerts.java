@@ -1,5 +1,8 @@
 package dev.holdfast.node.alerts;
 
+import dev.holdfast.alerts.Outbox;
+import dev.holdfast.alerts.QuorumObservation;
+import dev.holdfast.alerts.QuorumWatch;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.NodeService;
@@ -23,7 +26,7 @@ public final class VoterAlerts implements NodeService {
     private final Outbox outbox;
     private final Thread thread;
 
-    private VoterAlerts(NodeConfig config, NodeFolder folder, Supplier<Look> looks) {
+    private VoterAlerts(NodeConfig config, NodeFolder folder, Supplier<QuorumObservation> looks) {
         this.outbox = Outbox.of(folder);
         this.thread = Thread.ofPlatform()
                 .daemon()
@@ -32,13 +35,13 @@ public final class VoterAlerts implements NodeService {
     }
 
     /** Begins to watch at once. */
-    public static VoterAlerts begin(NodeConfig config, NodeFolder folder, Supplier<Look> looks) {
+    public static VoterAlerts begin(NodeConfig config, NodeFolder folder, Supplier<QuorumObservation> looks) {
         VoterAlerts alerts = new VoterAlerts(config, folder, looks);
         alerts.thread.start();
         return alerts;
     }
 
-    private static void run(QuorumWatch watch, Supplier<Look> looks) {
+    private static void run(QuorumWatch watch, Supplier<QuorumObservation> looks) {
         try {
             while (true) {
                 Thread.sleep(BETWEEN_LOOKS);
@@ -50,7 +53,7 @@ public final class VoterAlerts implements NodeService {
     }
 
     /** Only the pause counts: what the node missed while it stood still is not known to be a loss. */
-    private static void look(QuorumWatch watch, Supplier<Look> looks) throws InterruptedException {
+    private static void look(QuorumWatch watch, Supplier<QuorumObservation> looks) throws InterruptedException {
         try {
             watch.see(looks.get(), BETWEEN_LOOKS, Instant.now()).get();
         } catch (ExecutionException | RuntimeException failed) {

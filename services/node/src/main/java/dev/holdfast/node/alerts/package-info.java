@@ -1,2 +1,2 @@
-/** Delivers alerts by e-mail and webhook: those that the log orders, and a voter's own when it has no quorum. */
+/** Connects alerts to the node, and keeps the name of the program that sends them. */
 package dev.holdfast.node.alerts;

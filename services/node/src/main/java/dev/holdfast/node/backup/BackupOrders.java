@@ -1,16 +1,22 @@
 package dev.holdfast.node.backup;
 
+import dev.holdfast.backup.work.Assignment;
+import dev.holdfast.backup.work.Attempt;
+import dev.holdfast.backup.work.LeaseMargin;
+import dev.holdfast.backup.work.NodeWork;
+import dev.holdfast.backup.work.TimeTeller;
+import dev.holdfast.backup.work.Work;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.node.AgentFacts;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.node.agent.Agent;
-import dev.holdfast.node.agent.AgentFacts;
-import dev.holdfast.node.agent.DecisionWatch;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,5 +1,6 @@
 package dev.holdfast.node.backup;
 
+import dev.holdfast.backup.work.LeaseMargin;
 import dev.holdfast.cluster.config.Ports;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,7 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.broker.BrokerProperties;
+import dev.holdfast.broker.BrokerStorage;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;

@@ -1,2 +1,2 @@
-/** The Kafka broker and controller inside a node: settings, storage, life cycle, and the topics of a new cluster. */
+/** Topics, partition leaders and voters, managed as a client of the brokers. */
 package dev.holdfast.node.broker;

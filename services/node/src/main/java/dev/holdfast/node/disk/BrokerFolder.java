@@ -1,8 +1,8 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.broker.BrokerStorage;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.node.broker.BrokerStorage;
 import dev.holdfast.node.broker.QuorumJoin;
 import java.io.IOException;
 import java.nio.file.Files;

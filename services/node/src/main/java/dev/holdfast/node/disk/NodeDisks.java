@@ -1,5 +1,7 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.broker.DiskProbe;
+import dev.holdfast.broker.PeerDisks;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;

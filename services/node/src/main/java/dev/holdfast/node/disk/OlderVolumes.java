@@ -1,8 +1,8 @@
 package dev.holdfast.node.disk;
 
 import dev.holdfast.core.volume.FoundBranch;
-import dev.holdfast.guard.machine.DurableFile;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdfast.node.disk;
 
-import dev.holdfast.replication.zfs.PoolDevices;
-import dev.holdfast.replication.zfs.ZfsCommand;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
+import dev.holdfast.storage.zfs.pool.PoolDevices;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.holdfast.node.init;
 
+import dev.holdfast.broker.BrokerStorage;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
@@ -8,8 +9,7 @@ import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.guard.process.NativeCalls;
-import dev.holdfast.node.broker.BrokerStorage;
+import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.node.broker.QuorumJoin;
 import java.io.IOException;
 import java.net.URI;

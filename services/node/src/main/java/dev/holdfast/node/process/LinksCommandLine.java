@@ -1,6 +1,7 @@
 package dev.holdfast.node.process;
 
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.host.process.JavaProgram;
 import dev.holdfast.node.links.LinksMain;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package dev.holdfast.node.roles;
 
+import dev.holdfast.broker.EmbeddedBroker;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.roles.RoleMove;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.node.agent.DecisionWatch;
-import dev.holdfast.node.broker.EmbeddedBroker;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumStatus;
 import dev.holdfast.quorum.TaskHandOver;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The services of this process that work for whatever incarnation is present. */
-final class Followers implements AutoCloseable {
+public final class Followers implements AutoCloseable {
 
     private final Map<String, Follower> byName;
 
@@ -19,7 +19,7 @@ final class Followers implements AutoCloseable {
     }
 
     /** One of them that does not work for an incarnation now; empty if all do. */
-    Optional<String> idle() {
+    public Optional<String> idle() {
         return byName.entrySet().stream()
                 .filter(each -> !each.getValue().isWorking())
                 .map(Map.Entry::getKey)

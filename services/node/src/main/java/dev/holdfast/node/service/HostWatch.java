@@ -1,8 +1,8 @@
 package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.MachineHost;
-import dev.holdfast.recovery.machine.HardwareVirtualization;
-import dev.holdfast.recovery.machine.QemuProgram;
+import dev.holdfast.qemu.command.HardwareVirtualization;
+import dev.holdfast.qemu.command.QemuProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

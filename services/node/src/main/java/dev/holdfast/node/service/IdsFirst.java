@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * the decision maker could not read would stay unread in its journal. A node of a release that is older than the schemas in
  * force waits for good: it could neither read the others' beats nor decide.
  */
-final class IdsFirst implements AutoCloseable {
+public final class IdsFirst implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(IdsFirst.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
@@ -47,7 +47,7 @@ final class IdsFirst implements AutoCloseable {
     }
 
     /** Why the services have not been started; empty once they may be. */
-    Optional<String> whyWaiting() {
+    public Optional<String> whyWaiting() {
         return ids.areKnown() ? Optional.empty() : Optional.of("it waits for the schemas in force: " + said);
     }
 

@@ -2,8 +2,8 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
-import dev.holdfast.guard.network.InterfaceList;
-import dev.holdfast.guard.network.LinkChanges;
+import dev.holdfast.host.network.InterfaceList;
+import dev.holdfast.host.network.LinkChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  * when it is asked, so it takes two questions to notice.
  */
 @Singleton
-final class JournalWatch {
+public final class JournalWatch {
 
     private static final TopicPartition JOURNAL = new TopicPartition(TopicCatalogue.AUDIT_JOURNAL.name(), 0);
     private static final int ANSWERS_WITHIN_MS = 500;
@@ -31,7 +31,7 @@ final class JournalWatch {
     }
 
     /** For how long nothing was decided, at least; zero if the brokers do not say. */
-    Duration undecided() {
+    public Duration undecided() {
         ListOffsetsOptions committed = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(ANSWERS_WITHIN_MS);
         try {
             long end = admin.listOffsets(Map.of(JOURNAL, OffsetSpec.latest()), committed).partitionResult(JOURNAL).get().offset();

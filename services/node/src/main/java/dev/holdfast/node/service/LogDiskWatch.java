@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Looks now and then how full the disk of the log is, in a thread of its own: a disk that hangs keeps nobody else waiting. */
-final class LogDiskWatch implements AutoCloseable {
+public final class LogDiskWatch implements AutoCloseable {
 
     private static final Duration EVERY = Duration.ofSeconds(30);
 
@@ -17,7 +17,7 @@ final class LogDiskWatch implements AutoCloseable {
     private volatile Room newest;
 
     /** @param free bytes that the node may still write */
-    record Room(long size, long free) {}
+    public record Room(long size, long free) {}
 
     /** @param folder of the node's broker; there is none on a node that is no voter */
     LogDiskWatch(Path folder) {

@@ -1,13 +1,13 @@
 package dev.holdfast.node.service;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.node.AgentFacts;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.guard.qemu.MemoryFolder;
-import dev.holdfast.node.agent.AgentFacts;
-import dev.holdfast.node.agent.DecisionWatch;
+import dev.holdfast.qemu.command.QemuProgram;
+import dev.holdfast.qemu.monitor.MemoryFolder;
 import dev.holdfast.recovery.MemoryMoves;
-import dev.holdfast.recovery.machine.QemuProgram;
 import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.RoutedMemory;
 import dev.holdfast.replication.transfer.MemoryTaker;

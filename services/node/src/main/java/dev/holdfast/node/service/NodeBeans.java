@@ -1,9 +1,12 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.alerts.AlertOrders;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.node.AgentFacts;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.cluster.security.ServiceName;
@@ -15,37 +18,36 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.encoding.signature.RecordSigner;
-import dev.holdfast.guard.clock.ClockReading;
-import dev.holdfast.guard.clock.LeaseClock;
-import dev.holdfast.guard.clock.MachineClock;
-import dev.holdfast.guard.clock.SystemClock;
-import dev.holdfast.guard.clock.WitnessClock;
+import dev.holdfast.fencing.FenceService;
+import dev.holdfast.fencing.agent.AgentDevices;
+import dev.holdfast.fencing.agent.AgentFinder;
+import dev.holdfast.fencing.agent.FenceAgentCatalog;
+import dev.holdfast.host.clock.ClockReading;
+import dev.holdfast.host.clock.LeaseClock;
+import dev.holdfast.host.clock.MachineClock;
+import dev.holdfast.host.clock.SystemClock;
+import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.registry.RegistryView;
 import dev.holdfast.node.agent.Agent;
-import dev.holdfast.node.agent.AgentFacts;
 import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.ClusterLog;
-import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.GuardWatch;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
-import dev.holdfast.node.alerts.AlertOrders;
 import dev.holdfast.node.disk.NodeDisks;
-import dev.holdfast.node.fence.FenceService;
+import dev.holdfast.node.metrics.Metrics;
+import dev.holdfast.node.metrics.Tally;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumSettings;
-import dev.holdfast.recovery.fence.AgentDevices;
-import dev.holdfast.recovery.fence.AgentFinder;
-import dev.holdfast.recovery.fence.AgentShelf;
 import dev.holdfast.replication.CopyStatus;
-import dev.holdfast.replication.zfs.PoolStatus;
-import dev.holdfast.replication.zfs.ZfsCommand;
 import dev.holdfast.schemas.SchemaCatalogue;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
+import dev.holdfast.storage.zfs.pool.PoolStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.micronaut.context.BeanProvider;
@@ -266,13 +268,13 @@ final class NodeBeans {
     }
 
     @Singleton
-    AgentShelf agentShelf() {
-        return new AgentShelf(AgentFinder.here());
+    FenceAgentCatalog agentShelf() {
+        return new FenceAgentCatalog(AgentFinder.here());
     }
 
     @Bean(preDestroy = "close")
     @Singleton
-    FenceService fenceService(AgentShelf shelf, NodeFolder folder) {
+    FenceService fenceService(FenceAgentCatalog shelf, NodeFolder folder) {
         return new FenceService(new AgentDevices(shelf, FenceSecrets.of(folder)::read, AgentDevices.OWN_BMC));
     }
 

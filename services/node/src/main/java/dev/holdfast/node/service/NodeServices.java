@@ -1,16 +1,16 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.alerts.QuorumObservation;
+import dev.holdfast.broker.EmbeddedBroker;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.node.NodeService;
 import dev.holdfast.node.agent.Agent;
-import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.KafkaClients;
-import dev.holdfast.node.alerts.Look;
-import dev.holdfast.node.broker.EmbeddedBroker;
 import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.node.roles.RoleKeeper;
 import dev.holdfast.quorum.QuorumService;
@@ -30,9 +30,9 @@ import java.util.function.Supplier;
 public final class NodeServices implements NodeService {
 
     /** Property: whether this process beats. */
-    static final String HEARTBEAT = "holdfast.heartbeat";
+    public static final String HEARTBEAT = "holdfast.heartbeat";
     /** Property: whether this process may decide: only voters do. */
-    static final String QUORUM = "holdfast.quorum";
+    public static final String QUORUM = "holdfast.quorum";
 
     private final NodeConfig config;
     private final NodeFolder folder;
@@ -42,18 +42,18 @@ public final class NodeServices implements NodeService {
     private Optional<RequestServer> requests = Optional.empty();
     private Optional<EmbeddedBroker> broker = Optional.empty();
     private Optional<RoleKeeper> roles = Optional.empty();
-    private volatile Supplier<Look> looks = () -> Look.NOTHING;
+    private volatile Supplier<QuorumObservation> looks = () -> QuorumObservation.NOTHING;
 
     /** Which services run in this process. */
-    record Present(Set<ServiceName> names) {
+    public record Present(Set<ServiceName> names) {
 
-        Present {
+        public Present {
             Set<ServiceName> others = EnumSet.copyOf(names);
             others.remove(ServiceName.BROKER);
             names = Set.copyOf(others);
         }
 
-        boolean has(ServiceName name) {
+        public boolean has(ServiceName name) {
             return names.contains(name);
         }
 
@@ -107,7 +107,7 @@ public final class NodeServices implements NodeService {
         DecisionWatch watch = context.getBean(DecisionWatch.class);
         KafkaClients clients = context.getBean(KafkaClients.class);
         Supplier<Duration> undecided = () -> context.getBean(JournalWatch.class).undecided();
-        agent.ifPresent(beating -> looks = () -> Look.at(watch, beating.leaseMargin(), undecided));
+        agent.ifPresent(beating -> looks = () -> QuorumObservation.at(watch, beating.leaseMargin(), undecided));
         if (beats && config.isVoter() && config.cluster().secure()) {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }
@@ -125,7 +125,7 @@ public final class NodeServices implements NodeService {
     }
 
     /** What the heartbeat of this process sees of the quorum; also before the start. */
-    public Look look() {
+    public QuorumObservation look() {
         return looks.get();
     }
 

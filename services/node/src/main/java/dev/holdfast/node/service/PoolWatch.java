@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Looks at the pool of this node now and then, in a thread of its own, since a pool in trouble may keep whoever asks it
  * waiting: what it found last is at hand at any time, unless that is too long ago. Logs what has changed, once.
  */
-final class PoolWatch implements AutoCloseable {
+public final class PoolWatch implements AutoCloseable {
 
     /** A pool fills in minutes and a device fails once in years; four commands every ten seconds cost nothing. */
     static final Duration EVERY = Duration.ofSeconds(10);
@@ -63,7 +63,7 @@ final class PoolWatch implements AutoCloseable {
      * What was found last; null if volumes are kept in no pool, or it was not looked at yet. Unreadable if the present look
      * takes longer than one may.
      */
-    PoolHealth newest() {
+    public PoolHealth newest() {
         Found found = newest;
         Duration age = Duration.ofNanos(nanos.getAsLong() - found.at());
         if (pool == null || age.compareTo(limit) <= 0) {
@@ -119,7 +119,7 @@ final class PoolWatch implements AutoCloseable {
     }
 
     /** In one line. */
-    static String sentence(PoolHealth health) {
+    public static String sentence(PoolHealth health) {
         return "pool " + health.pool() + " is " + health.state()
                 + (health.sizeBytes() == 0 ? "" : ", " + health.usedPercent() + " % used")
                 + (health.errors() == 0 ? "" : ", " + health.errors() + " errors")

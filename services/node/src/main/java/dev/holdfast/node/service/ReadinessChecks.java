@@ -1,11 +1,11 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.messaging.TopicWriter;
-import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.schemas.TopicCatalogue;

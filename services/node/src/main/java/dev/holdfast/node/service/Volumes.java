@@ -2,6 +2,8 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.node.AgentFacts;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
@@ -10,14 +12,12 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.clock.MachineClock;
-import dev.holdfast.guard.clock.WitnessClock;
 import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.host.clock.MachineClock;
+import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Agent;
-import dev.holdfast.node.agent.AgentFacts;
-import dev.holdfast.node.agent.DecisionWatch;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.backup.BackupOrders;
@@ -28,8 +28,8 @@ import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.RoutedSender;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
-import dev.holdfast.replication.volume.ReplicaFloors;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.storage.promotion.ReplicaFloors;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -40,7 +40,7 @@ import org.apache.kafka.clients.producer.Producer;
 
 /** Makes replication and backups for each incarnation of this node over the one volume driver of its folder. */
 @Singleton
-final class Volumes implements Follower.Service {
+public final class Volumes implements Follower.Service {
 
     private static final Duration REPORTS_END_WITHIN = Duration.ofSeconds(1);
 
@@ -139,7 +139,7 @@ final class Volumes implements Follower.Service {
     }
 
     /** How the copies of the guests that run on this node stand. */
-    List<CopyStatus> copies() {
+    public List<CopyStatus> copies() {
         ReplicationService service = present;
         return service == null ? List.of() : service.copies();
     }

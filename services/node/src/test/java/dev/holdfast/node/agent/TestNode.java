@@ -1,14 +1,15 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.guard.clock.ClockReading;
-import dev.holdfast.guard.clock.LeaseClock;
-import dev.holdfast.guard.clock.WitnessClock;
 import dev.holdfast.heartbeat.IncarnationFile;
+import dev.holdfast.host.clock.ClockReading;
+import dev.holdfast.host.clock.LeaseClock;
+import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,6 +2,10 @@ package dev.holdfast.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.backup.work.Assignment;
+import dev.holdfast.backup.work.Attempt;
+import dev.holdfast.backup.work.TestGuests;
+import dev.holdfast.backup.work.TimeTeller;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;

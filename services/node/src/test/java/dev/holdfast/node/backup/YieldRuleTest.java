@@ -2,6 +2,8 @@ package dev.holdfast.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.backup.work.TestGuests;
+import dev.holdfast.backup.work.YieldRule;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;

@@ -2,6 +2,7 @@ package dev.holdfast.node.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.broker.FeatureLevels;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.retention.RetentionBook;

@@ -1,7 +1,7 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.host.process.JavaProgram;
 import dev.holdfast.node.Processes;
-import dev.holdfast.node.process.JavaProgram;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;

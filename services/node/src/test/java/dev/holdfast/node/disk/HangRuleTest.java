@@ -2,6 +2,7 @@ package dev.holdfast.node.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.broker.PeerDisks;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

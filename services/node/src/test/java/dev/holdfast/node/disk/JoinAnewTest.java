@@ -2,9 +2,9 @@ package dev.holdfast.node.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.replication.volume.Aside;
-import dev.holdfast.replication.volume.DirectoryDriver;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.storage.directory.DirectoryDriver;
+import dev.holdfast.storage.volume.Aside;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.node.Processes;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -8,6 +8,8 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.links.LinkStatus;
+import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.node.init.FreeNet;
 import java.io.IOException;

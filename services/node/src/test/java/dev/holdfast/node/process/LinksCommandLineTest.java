@@ -3,6 +3,7 @@ package dev.holdfast.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.host.process.JavaProgram;
 import dev.holdfast.node.Processes;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

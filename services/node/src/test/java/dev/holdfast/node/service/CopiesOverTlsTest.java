@@ -23,7 +23,7 @@ import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.replication.transport.TlsRoute;
-import dev.holdfast.replication.volume.ReplicaFloors;
+import dev.holdfast.storage.promotion.ReplicaFloors;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

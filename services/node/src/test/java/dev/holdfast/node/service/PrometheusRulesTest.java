@@ -15,6 +15,8 @@ import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.node.metrics.BackupMetricsTest;
+import dev.holdfast.node.metrics.Measures;
 import dev.holdfast.replication.CopyStatus;
 import java.io.IOException;
 import java.nio.file.Files;

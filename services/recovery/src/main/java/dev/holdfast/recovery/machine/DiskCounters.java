@@ -1,6 +1,6 @@
 package dev.holdfast.recovery.machine;
 
-import dev.holdfast.guard.qemu.QemuMessage;
+import dev.holdfast.qemu.monitor.QemuMessage;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;

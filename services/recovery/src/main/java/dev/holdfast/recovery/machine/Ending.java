@@ -1,7 +1,7 @@
 package dev.holdfast.recovery.machine;
 
 import dev.holdfast.guard.protocol.Exit;
-import dev.holdfast.guard.qemu.QemuMessage;
+import dev.holdfast.qemu.monitor.QemuMessage;
 
 /** What QEMU says of the end of a machine that nobody asked to end. */
 final class Ending {

@@ -1,2 +1,2 @@
-/** Virtual machines as guests: their specification as one QEMU process, and what is said to it while it runs. */
+/** Watches and steers a virtual machine while it runs. */
 package dev.holdfast.recovery.machine;

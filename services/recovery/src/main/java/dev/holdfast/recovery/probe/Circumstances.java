@@ -1,7 +1,7 @@
 package dev.holdfast.recovery.probe;
 
-import dev.holdfast.core.guest.ProbeInput;
-import dev.holdfast.core.guest.ProbeResult;
+import dev.holdfast.core.probe.ProbeInput;
+import dev.holdfast.core.probe.ProbeResult;
 import dev.holdfast.guard.client.PauseLog;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,8 @@ import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.guard.qemu.MachineSockets;
+import dev.holdfast.probe.Probe;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import java.util.Optional;
 import java.util.function.Supplier;
 

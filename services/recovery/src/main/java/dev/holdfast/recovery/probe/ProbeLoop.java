@@ -1,10 +1,10 @@
 package dev.holdfast.recovery.probe;
 
-import dev.holdfast.core.guest.ProbeInput;
-import dev.holdfast.core.guest.ProbeJudge;
-import dev.holdfast.core.guest.ProbeNews;
-import dev.holdfast.core.guest.ProbeResult;
-import dev.holdfast.core.guest.ProbeState;
+import dev.holdfast.core.probe.ProbeInput;
+import dev.holdfast.core.probe.ProbeJudge;
+import dev.holdfast.core.probe.ProbeNews;
+import dev.holdfast.core.probe.ProbeResult;
+import dev.holdfast.core.probe.ProbeState;
 import dev.holdfast.guard.client.PauseLog;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,2 +1,2 @@
-/** Asking a guest's real service whether it answers, from outside and within a deadline. */
+/** Probes a running guest again and again, and knows which silence does not count. */
 package dev.holdfast.recovery.probe;

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.guard.qemu.MachineSockets;
-import dev.holdfast.recovery.host.Lack;
-import dev.holdfast.recovery.spec.GuestSpecFile;
-import dev.holdfast.recovery.spec.GuestSpecReading;
+import dev.holdfast.host.lookup.Lack;
+import dev.holdfast.qemu.command.Likeness;
+import dev.holdfast.qemu.command.MachineProgram;
+import dev.holdfast.qemu.command.QemuProgram;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.spec.GuestSpecFile;
+import dev.holdfast.spec.GuestSpecReading;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

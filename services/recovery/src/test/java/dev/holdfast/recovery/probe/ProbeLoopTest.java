@@ -2,10 +2,11 @@ package dev.holdfast.recovery.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.guest.ProbeNews;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.probe.ProbeNews;
 import dev.holdfast.guard.client.PauseLog;
+import dev.holdfast.probe.ProbeTest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,6 @@
 package dev.holdfast.replication.transfer;
 
-import dev.holdfast.replication.volume.Resumable;
+import dev.holdfast.storage.volume.Resumable;
 import java.util.Optional;
 
 /** What a target says. */

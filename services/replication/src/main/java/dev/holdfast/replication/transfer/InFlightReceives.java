@@ -1,6 +1,6 @@
 package dev.holdfast.replication.transfer;
 
-import dev.holdfast.replication.volume.ReceiveKill;
+import dev.holdfast.storage.promotion.ReceiveKill;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;

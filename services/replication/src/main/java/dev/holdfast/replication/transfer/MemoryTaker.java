@@ -1,6 +1,6 @@
 package dev.holdfast.replication.transfer;
 
-import dev.holdfast.guard.qemu.MemoryFolder;
+import dev.holdfast.qemu.monitor.MemoryFolder;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;

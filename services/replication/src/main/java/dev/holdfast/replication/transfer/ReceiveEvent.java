@@ -1,8 +1,8 @@
 package dev.holdfast.replication.transfer;
 
-import dev.holdfast.replication.volume.Aside;
-import dev.holdfast.replication.volume.ReceiveOutcome;
-import dev.holdfast.replication.volume.StoredSnapshot;
+import dev.holdfast.storage.volume.Aside;
+import dev.holdfast.storage.volume.ReceiveOutcome;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 

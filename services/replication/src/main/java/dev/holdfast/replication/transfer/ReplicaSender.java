@@ -3,7 +3,7 @@ package dev.holdfast.replication.transfer;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.replication.transport.Route;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.replication.transfer;
 
-import dev.holdfast.replication.volume.StoredSnapshot;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package dev.holdfast.replication.transfer;
 
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Connection;
-import dev.holdfast.replication.volume.Increment;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.storage.volume.Increment;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

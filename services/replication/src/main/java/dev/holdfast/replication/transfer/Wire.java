@@ -2,7 +2,7 @@ package dev.holdfast.replication.transfer;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.Ancestor;
-import dev.holdfast.replication.volume.Resumable;
+import dev.holdfast.storage.volume.Resumable;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -3,11 +3,11 @@ package dev.holdfast.replication.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.replication.transport.Bandwidth;
-import dev.holdfast.replication.volume.ReceiveOutcome;
-import dev.holdfast.replication.volume.Steps;
-import dev.holdfast.replication.volume.Store;
-import dev.holdfast.replication.volume.StoredSnapshot;
-import dev.holdfast.replication.volume.VolumeDriver;
+import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.volume.ReceiveOutcome;
+import dev.holdfast.storage.volume.Steps;
+import dev.holdfast.storage.volume.StoredSnapshot;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;

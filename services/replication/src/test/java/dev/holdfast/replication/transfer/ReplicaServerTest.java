@@ -1,6 +1,6 @@
 package dev.holdfast.replication.transfer;
 
-import dev.holdfast.replication.volume.Store;
+import dev.holdfast.storage.directory.Store;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.replication.transport.Sshd;
-import dev.holdfast.replication.volume.Store;
-import dev.holdfast.replication.volume.StoredSnapshot;
+import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

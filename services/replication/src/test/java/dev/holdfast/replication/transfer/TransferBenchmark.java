@@ -2,8 +2,8 @@ package dev.holdfast.replication.transfer;
 
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Sshd;
-import dev.holdfast.replication.volume.Store;
-import dev.holdfast.replication.volume.StoredSnapshot;
+import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,11 +1,11 @@
 package dev.holdfast.view.cost;
 
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Observation;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.holdfast.view.cost;
 
-import dev.holdfast.core.decide.PlacementRules;
+import dev.holdfast.core.decide.placement.PlacementRules;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.state.ClusterState;

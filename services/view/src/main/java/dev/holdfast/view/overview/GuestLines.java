@@ -1,6 +1,6 @@
 package dev.holdfast.view.overview;
 
-import dev.holdfast.core.decide.GuestLinks;
+import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;

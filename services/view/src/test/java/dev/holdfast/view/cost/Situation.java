@@ -1,6 +1,7 @@
 package dev.holdfast.view.cost;
 
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
@@ -14,7 +15,6 @@ import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Fold;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.scenario.Action;

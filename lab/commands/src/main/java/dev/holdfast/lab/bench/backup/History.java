@@ -10,7 +10,7 @@ import dev.holdfast.backup.thin.Thinning;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.BackupKeep;
-import dev.holdfast.replication.volume.ReadableSnapshot;
+import dev.holdfast.storage.volume.ReadableSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

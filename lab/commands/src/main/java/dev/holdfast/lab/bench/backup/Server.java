@@ -1,7 +1,7 @@
 package dev.holdfast.lab.bench.backup;
 
 import dev.holdfast.backup.remote.Target;
-import dev.holdfast.cli.local.Waiting;
+import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,0 +1,121 @@
+package dev.holdfast.lab.guest;
+
+import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MachineSpec.Accelerator;
+import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.RestartPolicy;
+import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.lab.load.LoadSettings;
+import dev.holdfast.qemu.command.HardwareVirtualization;
+import dev.holdfast.qemu.command.QemuProgram;
+import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.storage.staging.StagedVolume;
+import dev.holdfast.view.Failure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A small virtual machine; {@code infra/examples/vm.yaml} is one for use by hand. */
+final class MachineGuest implements DemoGuest {
+
+    private static final String DISK = "system.raw";
+    private final MachineInside inside;
+
+    MachineGuest(MachineInside inside) {
+        this.inside = inside;
+    }
+
+    @Override
+    public String kind() {
+        return inside.kind();
+    }
+
+    @Override
+    public String name() {
+        return inside.kind();
+    }
+
+    @Override
+    public int port() {
+        return inside.outerPort();
+    }
+
+    @Override
+    public Optional<String> missing() {
+        return QemuProgram.find().isPresent()
+                ? MachineImage.missing().or(inside.content()::missing)
+                : Optional.of("QEMU is not installed here: apt install qemu-system-x86 (or your system's package of it)");
+    }
+
+    /** Its disk waits on every node: which of them starts it first is the cluster's to say. */
+    @Override
+    public void prepare(LocalCluster cluster) {
+        Path image = MachineImage.make(inside.imageOptions());
+        letPass(cluster.folder().root());
+        for (String node : cluster.config().nodes()) {
+            try {
+                StagedVolume volume =
+                        StagedVolume.of(cluster.folder().node(node).volumes(), cluster.config().datasetOf(node), name());
+                MachineImage.run("cp", "--sparse=always", image.toString(), volume.open().resolve(DISK).toString());
+                volume.complete();
+            } catch (IOException failed) {
+                throw Failure.failed("cannot copy the virtual machine's disk to node " + node + ": " + failed.getMessage(), failed);
+            }
+        }
+    }
+
+    /** QEMU runs as a user of its own, and the cluster's folder may be for us alone. */
+    private static void letPass(Path folder) {
+        try {
+            MachineImage.run("chmod", "o+x", folder.toString());
+        } catch (IOException failed) {
+            throw Failure.failed(failed.getMessage(), failed);
+        }
+    }
+
+    @Override
+    public GuestSpec spec(String address, Path evidence, Duration interval) {
+        ReplicationPolicy usual = ReplicationPolicy.DEFAULT;
+        boolean emulated = !HardwareVirtualization.isThere();
+        return new GuestSpec(
+                name(), List.of(), Map.of(), VolumeKind.ANY, address, port(), inside.content().probe(),
+                RestartPolicy.DEFAULT, new ReplicationPolicy(interval, usual.maxPause(), usual.keep()), null,
+                RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE, DrillPolicy.SWITCHOVER, null, null, null,
+                new MachineSpec(inside.memory(), 1, emulated ? "max" : "host", null, MachineSpec.Firmware.BIOS,
+                        List.of(new MachineDisk(DISK, MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
+                        List.of(new MachineNetwork(null, Map.of(Integer.toString(port()), inside.innerPort()), null, MachineNetwork.Model.VIRTIO)),
+                        true, MachineSpec.HardwareClock.UTC, emulated ? Accelerator.EMULATED : Accelerator.KVM));
+    }
+
+    @Override
+    public LoadSettings load(String address, String run) {
+        return inside.content().load(address, run);
+    }
+
+    /** It boots in that time. */
+    @Override
+    public Duration beyondSilence() {
+        return Duration.ofSeconds(HardwareVirtualization.isThere() ? 20 : 60);
+    }
+
+    /** QEMU leaves no evidence itself: its processes are watched from outside. */
+    @Override
+    public Runnable witness(Path evidence) {
+        return MachineWitness.begin(name(), evidence)::end;
+    }
+
+    @Override
+    public BitSet keptRows(Path aside, String run) throws IOException {
+        return inside.content().keptRows(aside.resolve(DISK), run);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.holdfast.simulator.world.storage;
+
+import dev.holdfast.core.agent.FilingRule;
+import dev.holdfast.core.agent.IncarnationRule.Filed;
+import dev.holdfast.core.agent.KnownBeat;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.ReplicaFloor;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What a machine has on its disk: it survives everything but its own deletion. Only what was synced is here. */
+public final class Disk {
+
+    public Filed incarnation;
+    /** The newest own beat filed. */
+    public KnownBeat beat;
+    public Incarnation armed;
+    public final Map<String, Long> floors = new HashMap<>();
+    final Map<String, ReplicaFloor> replicaFloors = new HashMap<>();
+    final Map<String, Volume> volumes = new HashMap<>();
+
+    /** Files a newer own beat, if it is time to. */
+    public void file(KnownBeat newest) {
+        beat = FilingRule.isDue(beat, newest) ? newest : beat;
+    }
+
+    /** As it is now, for whoever restores it later. */
+    public Disk image() {
+        Disk image = new Disk();
+        image.incarnation = incarnation;
+        image.beat = beat;
+        image.armed = armed;
+        image.floors.putAll(floors);
+        image.replicaFloors.putAll(replicaFloors);
+        volumes.forEach((guest, volume) -> image.volumes.put(guest, volume.image()));
+        return image;
+    }
+
+    public Volume volume(String guest) {
+        return volumes.computeIfAbsent(guest, name -> new Volume());
+    }
+}

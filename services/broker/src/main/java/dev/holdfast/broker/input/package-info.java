@@ -1,0 +1,2 @@
+/** Keeps batches that the decision maker could not read away from its topics. */
+package dev.holdfast.broker.input;

@@ -1,0 +1,40 @@
+package dev.holdfast.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.cluster.config.NodeConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+
+class BrokerPropertiesTest {
+
+    @Test
+    void noTwoOfSevenVotersGiveTheControllerUpTogetherAndEachBeforeABrokersSessionEnds() {
+        List<String> voters = List.of("a", "b", "c", "d", "e", "f", "g");
+        ClusterConfig cluster = new ClusterConfig(
+                "test",
+                Uuid.randomUuid().toString(),
+                new Net("127.77"),
+                voters,
+                "fast",
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(voters)
+                .map(node -> number(cluster, node, "controller.quorum.fetch.timeout.ms"))
+                .doesNotHaveDuplicates()
+                .allMatch(timeout -> timeout < number(cluster, "a", "broker.session.timeout.ms"));
+    }
+
+    private static int number(ClusterConfig cluster, String node, String setting) {
+        return Integer.parseInt(
+                BrokerProperties.of(new NodeConfig(cluster, node), new ClusterFolder(Path.of("unused")).node(node))
+                        .getProperty(setting));
+    }
+}

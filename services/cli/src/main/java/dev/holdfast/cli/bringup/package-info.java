@@ -1,2 +1,0 @@
-/** Brings a cluster from its folders to the point where it makes decisions. */
-package dev.holdfast.cli.bringup;

@@ -1,2 +1,0 @@
-/** Gives access control to a cluster that was made without. */
-package dev.holdfast.cli.closing;

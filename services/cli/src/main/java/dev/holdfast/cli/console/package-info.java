@@ -1,2 +1,0 @@
-/** The serial line and the screen of a virtual machine, for a person. */
-package dev.holdfast.cli.console;

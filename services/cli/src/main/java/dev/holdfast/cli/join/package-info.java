@@ -1,5 +1,0 @@
-/**
- * Sets machines up. The machine that printed the code leads: it asks each {@link dev.holdfast.cli.join.Member}, itself included, for
- * one {@link dev.holdfast.cli.join.Step} after the other. Nothing is written before all checks have passed.
- */
-package dev.holdfast.cli.join;

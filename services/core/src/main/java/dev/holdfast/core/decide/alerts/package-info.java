@@ -1,0 +1,2 @@
+/** Decides which problems are open, and who sends which alert. */
+package dev.holdfast.core.decide.alerts;

@@ -1,0 +1,205 @@
+package dev.holdfast.core.decide.backup;
+
+import dev.holdfast.core.backup.BackupOrder;
+import dev.holdfast.core.backup.BackupRequest;
+import dev.holdfast.core.backup.BackupWait;
+import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.StoredText;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.BackupObservation;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A person's request for a backup or a proof, from its answer to its order. The sentences are stored: never reword them. */
+public final class BackupRequests {
+
+    static final String RESTING = "its backups rest for an hour after an internal error; ask again then";
+
+    /** A request that has no order after so long is given up. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(30);
+
+    private BackupRequests() {}
+
+    public static Answer answer(Turn turn, GuestState guest, OperatorCommand command) {
+        String name = guest.name();
+        if (!BackupRules.isBackedUp(guest)) {
+            return Answer.no(name + " is not backed up; name a target with 'guest set " + name + " backup.to=TARGET'");
+        }
+        AtomicReference<Answer> answer = new AtomicReference<>(Answer.no(name + ": " + RESTING));
+        if (!guest.backups().times().rests(turn.state().clock().now())) {
+            BackupRules.attempt(turn, name, () -> answer.set(take(turn, guest, command)));
+        }
+        return answer.get();
+    }
+
+    private static Answer take(Turn turn, GuestState guest, OperatorCommand command) {
+        BackupRequest request = command.request() instanceof OperatorCommand.RequestProof(String _, String id)
+                ? new BackupRequest(
+                        BackupOrder.Kind.PROVE, command.id(), id == null ? null : id.toLowerCase(Locale.ROOT))
+                : new BackupRequest(BackupOrder.Kind.MAKE, command.id(), null);
+        String refusal = refusalOf(turn.state(), guest, request);
+        if (refusal != null) {
+            return Answer.no(refusal);
+        }
+        turn.decide(
+                Rule.OPERATOR, new BackupEvent.BackupRequested(guest.name(), request, StoredText.of(command.who())));
+        if (request.kind() == BackupOrder.Kind.PROVE) {
+            return Answer.yes("a backup of " + guest.name() + " is restored and tested");
+        }
+        if (StoppedBackup.isStopped(guest)) {
+            StoppedBackup.ask(turn, guest);
+        } else {
+            replicateNow(turn, guest, command.id());
+        }
+        return Answer.yes(guest.name() + " is replicated now, and then backed up to "
+                + guest.spec().backup().to());
+    }
+
+    private static String refusalOf(ClusterState state, GuestState guest, BackupRequest request) {
+        if (guest.removing()) {
+            return guest.name() + " is being removed";
+        }
+        if (BackupOrders.blockerOf(state) != null) {
+            return BackupOrders.blockerOf(state) + "; ask again when that is over";
+        }
+        if (guest.backups().request() != null) {
+            return "an earlier request for a backup or a proof of " + guest.name()
+                    + " is still open; ask again when it has ended";
+        }
+        return request.kind() == BackupOrder.Kind.MAKE
+                ? refusalOfBackup(state, guest)
+                : refusalOfProof(state, guest, request.backup());
+    }
+
+    private static String refusalOfBackup(ClusterState state, GuestState guest) {
+        String name = guest.name();
+        if (guest.lastWriter() == null) {
+            return name + " has never run, so it has no data; start it with 'guest start " + name + "'";
+        }
+        String refusal = refusalOfSource(state, guest);
+        if (refusal != null) {
+            return refusal;
+        }
+        if (guest.replication().isPaused()) {
+            return "the replication of " + name + " is paused, and a backup needs a new replica; run 'replicate resume "
+                    + name + "' first";
+        }
+        return BackupNodes.receivers(state, guest).isEmpty()
+                ? "no node that gets replicas of " + name + " is live and in service; bring one back and ask again"
+                : null;
+    }
+
+    private static String refusalOfSource(ClusterState state, GuestState guest) {
+        String name = guest.name();
+        if (guest.phase() instanceof GuestPhase.Running running) {
+            String owner = running.runner().node();
+            return state.node(owner).isLive()
+                    ? null
+                    : name + " ran on " + owner + ", which is not live; ask again when it runs";
+        }
+        if (!StoppedBackup.isStopped(guest)) {
+            return name + " is neither running nor stopped; ask again when it is one of the two ('status' shows it)";
+        }
+        return StoppedBackup.hasItsVolume(state, guest)
+                ? null
+                : name + " wrote last on " + guest.lastWriter().node() + ", which is not live or has lost that volume; "
+                        + "bring the node back or start the guest, and ask again";
+    }
+
+    private static String refusalOfProof(ClusterState state, GuestState guest, String id) {
+        if (id == null && guest.backups().recent().isEmpty()) {
+            return "the log knows no backup of " + guest.name() + " at "
+                    + guest.spec().backup().to() + "; make one with 'backup now " + guest.name()
+                    + "', or name one with --backup";
+        }
+        if (id != null && !BackupReports.isId(id)) {
+            return "'" + StoredText.of(id)
+                    + "' is no id of a backup; give 4 to 64 hex digits, as 'backup list' shows them";
+        }
+        String obstacle = BackupNodes.forProof(state, guest).obstacle();
+        return obstacle == null ? null : guest.name() + ": " + obstacle + "; 'status' shows the nodes";
+    }
+
+    private static void replicateNow(Turn turn, GuestState guest, String command) {
+        Runner runner = ((GuestPhase.Running) guest.phase()).runner();
+        turn.decide(
+                Rule.BACKUP,
+                new GuestEvent.ReplicateNow(
+                        guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
+        turn.observe(state -> BackupObservation.awaited(state, guest.name(), runner, null));
+    }
+
+    /** Only the snapshot that names the command is known to be taken after it. */
+    static void snapshotNews(Turn turn, GuestState guest, ReplicaReport report) {
+        BackupWait wait = guest.backups().times().request();
+        if (wait == null || wait.asked() == null || !wait.asked().node().equals(report.node())) {
+            return;
+        }
+        if (StoppedBackup.isAwaited(wait)) {
+            StoppedBackup.news(turn, guest, wait, report);
+        } else if (wait.needs() == null) {
+            newsOfRun(turn, guest, wait, report);
+        }
+    }
+
+    private static void newsOfRun(Turn turn, GuestState guest, BackupWait wait, ReplicaReport report) {
+        String command = guest.backups().request().commandId();
+        if (report instanceof ReplicaReport.SnapshotTaken taken
+                && command.equals(taken.command())
+                && taken.snapshot().epoch() == wait.asked().epoch()) {
+            turn.observe(state -> BackupObservation.awaited(state, guest.name(), wait.asked(), taken.snapshot()));
+        } else if (report instanceof ReplicaReport.SnapshotDropped dropped
+                && command.equals(dropped.command())
+                && dropped.epoch() == wait.asked().epoch()) {
+            giveUp(
+                    turn,
+                    guest.name(),
+                    "no snapshot could be taken (" + BackupReports.text(dropped.reason()) + "); ask again");
+        }
+    }
+
+    /** The run that was asked for a snapshot may end before it has taken one: then the next run is asked. */
+    static void followUp(Turn turn, GuestState guest) {
+        BackupWait wait = guest.backups().times().request();
+        if (wait == null || wait.asked() == null || wait.needs() != null) {
+            return;
+        }
+        if (guest.phase() instanceof GuestPhase.Running running) {
+            if (!running.runner().equals(wait.asked()) && BackupOrders.blockerOf(turn.state()) == null) {
+                replicateNow(turn, guest, guest.backups().request().commandId());
+            }
+        } else if (StoppedBackup.isAwaited(wait)) {
+            StoppedBackup.followUp(turn, guest, wait);
+        } else if (!guest.isWanted() && guest.runners().isEmpty()) {
+            giveUp(turn, guest.name(), "the guest stopped before a snapshot was taken; ask again");
+        }
+    }
+
+    /** Whether there is a request that has had its time, unless an order for it is under way after all. */
+    static boolean isOverdue(ClusterState state, String guest) {
+        Backups backups = state.guests().get(guest).backups();
+        boolean isUnderWay = backups.order() != null && backups.order().commandId() != null;
+        return backups.request() != null
+                && !isUnderWay
+                && state.clock().now().minus(backups.times().request().since()).compareTo(LONGEST_WAIT) >= 0;
+    }
+
+    /** Does nothing if there is no request. */
+    static void giveUp(Turn turn, String guest, String reason) {
+        BackupRequest request = turn.state().guests().get(guest).backups().request();
+        if (request != null) {
+            turn.decide(Rule.BACKUP, new BackupEvent.BackupRequestGivenUp(guest, request.commandId(), reason));
+        }
+    }
+}

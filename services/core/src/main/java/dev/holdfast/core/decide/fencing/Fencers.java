@@ -1,0 +1,69 @@
+package dev.holdfast.core.decide.fencing;
+
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.LevelReading;
+import dev.holdfast.core.fence.LevelState;
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.fence.Power;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Which node runs the agents for another, and how long it is waited for. */
+final class Fencers {
+
+    private Fencers() {}
+
+    /**
+     * A live node other than the victim. Those that have failed go last, and the newest failure last of all. Among the rest,
+     * the one with a fresh reading of most levels goes first; then the order of the nodes decides.
+     *
+     * @param failed the nodes that were asked in vain, oldest first
+     */
+    static Optional<NodeState> choose(
+            ClusterState state, NodeState victim, List<FenceLevel> levels, List<String> failed) {
+        return state.settings().nodes().stream()
+                .map(state::node)
+                .filter(node -> !node.name().equals(victim.name()) && isFit(state, node))
+                .min(Comparator.comparingInt((NodeState node) -> failed.lastIndexOf(node.name()))
+                        .thenComparingLong(node -> -reached(state, victim, levels, node.name())));
+    }
+
+    /** An order names levels by name, so the node must run the settings in which they were tested. */
+    private static boolean isFit(ClusterState state, NodeState node) {
+        return node.isLive()
+                && node.settingsVersion() == state.settings().version()
+                && NodeFencing.of(node).cut() == null;
+    }
+
+    private static long reached(ClusterState state, NodeState victim, List<FenceLevel> levels, String reader) {
+        return levels.stream()
+                .filter(level -> isFresh(
+                        state,
+                        victim.fencing().levels().get(level.name()).readings().get(reader)))
+                .count();
+    }
+
+    private static boolean isFresh(ClusterState state, LevelReading reading) {
+        return reading != null
+                && reading.power() != Power.UNKNOWN
+                && !PowerRules.passed(state, reading.loggedAt(), LevelState.FRESH_FOR);
+    }
+
+    /** Why no answer is expected any more from the node that was asked then; null while one is. */
+    static String whyGivenUp(
+            ClusterState state, String by, Incarnation incarnation, Duration orderedAt, Duration limit) {
+        NodeState node = state.node(by);
+        if (!node.isLive() || !incarnation.equals(node.incarnation())) {
+            return by + "/" + incarnation + " is not live any more";
+        }
+        Duration wait = limit.plus(PowerRules.GRACE);
+        return PowerRules.passed(state, orderedAt, wait)
+                ? by + " has not answered within " + wait.toSeconds() + " s"
+                : null;
+    }
+}

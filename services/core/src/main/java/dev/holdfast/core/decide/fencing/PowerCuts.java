@@ -1,0 +1,234 @@
+package dev.holdfast.core.decide.fencing;
+
+import static dev.holdfast.core.state.Liveness.FENCED;
+import static dev.holdfast.core.state.Liveness.SUSPECT;
+
+import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.decide.Rules;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.event.FenceEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.fence.CutOrder;
+import dev.holdfast.core.fence.CutPurpose;
+import dev.holdfast.core.fence.FenceLevel;
+import dev.holdfast.core.fence.FenceTestStage;
+import dev.holdfast.core.fence.LevelSteps;
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.fence.PowerCut;
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.FenceObservation;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Orders to cut the power of a node: when one is given (F2), what answers it (F4), and what makes it void (F5). */
+final class PowerCuts {
+
+    /** Orders for one silence, or for one command of a person. */
+    static final int MOST_ORDERS = 4;
+
+    private PowerCuts() {}
+
+    static void run(Turn turn, String name) {
+        NodeState node = turn.state().node(name);
+        String reason = node.fencing().cut() == null ? null : whyVoid(turn.state(), node);
+        if (reason != null) {
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.FencingWithdrawn(name, node.fencing().cut().number(), reason, false));
+        }
+        fenceIfProven(turn, turn.state().node(name));
+        repeatByHand(turn, turn.state().node(name));
+        orderForSilence(turn, turn.state().node(name));
+    }
+
+    /** F4: only the answer to the open order counts. */
+    static void answered(Turn turn, FenceReport report) {
+        NodeState node = turn.state().node(report.node());
+        CutOrder cut = NodeFencing.of(node).cut();
+        if (cut == null || !answers(report, cut)) {
+            refuse(turn, node, report);
+        } else if (!report.confirmedOff()) {
+            withdraw(turn, report, report.by() + " has no proof: " + report.detail());
+        } else if (!cut.levels().contains(report.level())) {
+            withdraw(turn, report, report.by() + " used level '" + report.level() + "', which the order does not name");
+        } else if (cut.purpose() != CutPurpose.TEST
+                && !node.fencing().levels().get(report.level()).isTested()) {
+            withdraw(turn, report, "level " + report.level() + " is not trusted any more");
+        } else {
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.PowerReadOff(node.name(), cut.number(), report.by(), report.level(), report.took()));
+        }
+    }
+
+    /** Gives an order, unless no node can be asked. */
+    static boolean order(Turn turn, NodeState node, CutPurpose purpose, List<FenceLevel> levels, String reason) {
+        List<String> failed = tries(node, purpose).stream().map(CutOrder::by).toList();
+        Optional<NodeState> fencer = Fencers.choose(turn.state(), node, levels, failed);
+        List<Evidence> evidence = purpose == CutPurpose.FAILURE ? Testimony.of(turn.state(), node) : List.of();
+        fencer.ifPresent(by -> turn.decide(
+                Rule.POWER_FENCING,
+                evidence,
+                new FenceEvent.FenceNode(
+                        node.name(),
+                        node.incarnation(),
+                        reason,
+                        turn.state().decisions() + 1,
+                        by.name(),
+                        by.incarnation(),
+                        node.lastOffset(),
+                        PowerRules.names(levels),
+                        purpose)));
+        return fencer.isPresent();
+    }
+
+    /** Why the cluster gives no order now; null if it may. */
+    static String whyNoOrders(ClusterState state) {
+        if (state.frozen() != null) {
+            return "the cluster is frozen: " + state.frozen().reason();
+        }
+        return state.suspended() ? "less than a majority of the voters is live" : null;
+    }
+
+    static List<FenceLevel> usable(ClusterState state, NodeState node) {
+        return NodeFencing.of(node).usable(PowerRules.levelsOf(state, node.name()));
+    }
+
+    private static boolean answers(FenceReport report, CutOrder order) {
+        return report.order() == order.number()
+                && report.by().equals(order.by())
+                && report.incarnation().equals(order.incarnation());
+    }
+
+    private static void withdraw(Turn turn, FenceReport report, String reason) {
+        turn.decide(Rule.POWER_FENCING, new FenceEvent.FencingWithdrawn(report.node(), report.order(), reason, true));
+    }
+
+    /** A late proof fences nobody. It is still a reading of "off", and is held against the level if the node beats on. */
+    private static void refuse(Turn turn, NodeState node, FenceReport report) {
+        PowerCut off = NodeFencing.of(node).off();
+        if (off == null || off.orders().stream().noneMatch(order -> answers(report, order))) {
+            PowerRules.refuse(turn, "nobody asked " + report.by() + " to cut the power of " + report.node());
+            return;
+        }
+        PowerRules.refuse(
+                turn,
+                "order " + report.order() + " is closed"
+                        + (node.liveness() == FENCED ? ": " + node.name() + " is already fenced" : ""));
+        if (report.confirmedOff()
+                && report.incarnation().boot() == node.incarnation().boot()) {
+            turn.observe(state -> FenceObservation.readAsOff(state, node.name(), report.level()));
+        }
+    }
+
+    /** F5. A test and a cut by hand are meant for a node that beats. */
+    private static String whyVoid(ClusterState state, NodeState node) {
+        CutOrder cut = node.fencing().cut();
+        if (!cut.incarnation().equals(node.incarnation())) {
+            return node.name() + " is " + node.incarnation() + " now";
+        }
+        if (state.frozen() != null) {
+            return "the cluster is frozen";
+        }
+        if (cut.purpose() == CutPurpose.FAILURE && node.liveness() == FENCED) {
+            return node.name() + " is already fenced";
+        }
+        if (cut.purpose() == CutPurpose.FAILURE
+                && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset())) {
+            return node.name() + " was heard from again";
+        }
+        Duration limit = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
+        return Fencers.whyGivenUp(state, cut.by(), cut.byIncarnation(), cut.orderedAt(), limit);
+    }
+
+    /** A node that was cut by hand is fenced once it is silent, if no heartbeat of it was read after the proof. */
+    private static void fenceIfProven(Turn turn, NodeState node) {
+        PowerCut off = node.fencing().off();
+        if (off == null || off.proof() == null || node.isLive() || node.liveness() == FENCED) {
+            return;
+        }
+        CutOrder answered = off.orders().getLast();
+        if (answered.purpose() != CutPurpose.TEST
+                && turn.state().frozen() == null
+                && answered.incarnation().equals(node.incarnation())
+                && node.lastOffset() <= off.provenAtOffset()) {
+            Fencing.fence(turn, node, Rule.POWER_OFF, List.of(), off.proof());
+        }
+    }
+
+    private static void repeatByHand(Turn turn, NodeState node) {
+        PowerCut off = node.fencing().off();
+        if (off == null
+                || node.fencing().cut() != null
+                || !off.isUnanswered()
+                || off.orders().getLast().purpose() != CutPurpose.BY_HAND) {
+            return;
+        }
+        List<FenceLevel> levels = usable(turn.state(), node);
+        int tries = tries(node, CutPurpose.BY_HAND).size();
+        boolean mayRepeat = tries > 0 && tries < MOST_ORDERS && !levels.isEmpty() && whyNoOrders(turn.state()) == null;
+        if (!mayRepeat || !order(turn, node, CutPurpose.BY_HAND, levels, "a person asked for it")) {
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.PowerLeftOff(
+                            node.name(),
+                            "no node read its power as off; if it did go off, run 'holdfast fence on " + node.name()
+                                    + "'"));
+        }
+    }
+
+    /** F2. After the whole cluster was down, a silent machine is most likely still booting. */
+    private static void orderForSilence(Turn turn, NodeState node) {
+        ClusterState state = turn.state();
+        if (node.liveness() != SUSPECT
+                || node.fencing().cut() != null
+                || node.fencing().levels().isEmpty()) {
+            return;
+        }
+        Duration patience =
+                state.settings().fencing().patienceFor(state.settings().timing());
+        boolean due = whyNoOrders(state) == null
+                && state.coldStart() == null
+                && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
+                && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS
+                && isSilentFor(state, node, patience)
+                && !state.guestsOn(node.name()).isEmpty();
+        List<FenceLevel> levels = due ? usable(state, node) : List.of();
+        if (!levels.isEmpty()) {
+            order(
+                    turn,
+                    node,
+                    CutPurpose.FAILURE,
+                    levels,
+                    "silent since offset " + node.lastOffset() + " for " + DurationText.of(patience) + " or more");
+        }
+    }
+
+    /** In rounds, so that a stall of the log counts as nothing; and in time, as heartbeats with news come sooner than others. */
+    private static boolean isSilentFor(ClusterState state, NodeState node, Duration patience) {
+        ClusterSettings settings = state.settings();
+        if (Rules.areCurrent(state) && node.settingsVersion() != settings.version()) {
+            // The rounds before the change may have been shorter than a beat is now.
+            return false;
+        }
+        long rounds = Math.max(
+                settings.suspectRounds(),
+                Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
+        long witnesses = node.bases().entrySet().stream()
+                .filter(base ->
+                        base.getValue().rounds() >= rounds && Testimony.counts(state, base.getKey(), base.getValue()))
+                .count();
+        return witnesses >= Majority.WITNESSES && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
+    }
+
+    private static List<CutOrder> tries(NodeState node, CutPurpose purpose) {
+        PowerCut off = node.fencing().off();
+        return off == null ? List.of() : off.triesFor(purpose, node.incarnation(), node.lastOffset());
+    }
+}

@@ -1,0 +1,239 @@
+package dev.holdfast.core.decide.fencing;
+
+import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.VoterSync;
+import dev.holdfast.core.decide.placement.Candidates;
+import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.WatchdogEvent.WatchdogJudged;
+import dev.holdfast.core.event.WatchdogEvent.WatchdogTestBegun;
+import dev.holdfast.core.fold.WatchdogFold;
+import dev.holdfast.core.guard.UnfedBeats;
+import dev.holdfast.core.guard.WatchdogDevice;
+import dev.holdfast.core.guard.WatchdogTrial;
+import dev.holdfast.core.guard.WatchdogVerdict;
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * The test of a watchdog device. The node is in maintenance from its begin to its end.
+ *
+ * <pre>
+ * guests move away --none is left, all voters live--> ordered --heartbeats say "not fed"--> measured by the node's clock
+ * measured --a new boot; the last heartbeat came within wd + margin--> passed
+ * measured --a new boot after a later heartbeat; or heartbeats for 3 x wd--> refused
+ * any step --anything else, or too long a wait--> no result
+ * </pre>
+ */
+public final class WatchdogRules {
+
+    /** More than any guest has to stop. */
+    private static final Duration MOVED_WITHIN = Duration.ofMinutes(15);
+
+    private static final Duration OBEYED_WITHIN = Duration.ofSeconds(30);
+    private static final Duration BACK_WITHIN = Duration.ofMinutes(30);
+    /** Some iTCO_wdt hardware resets at the second expiry. The test waits long enough to show that. */
+    private static final int NEVER_AFTER_TIMEOUTS = 3;
+
+    private WatchdogRules() {}
+
+    public static Answer answer(Turn turn, NodeState node, OperatorCommand command) {
+        String refusal = refusalOf(turn.state(), node);
+        if (refusal != null) {
+            return Answer.no(refusal);
+        }
+        String device = WatchdogDevice.nameIn(node.guardKind());
+        turn.decide(
+                Rule.WATCHDOG,
+                new WatchdogTestBegun(
+                        node.name(),
+                        new WatchdogTrial(
+                                command.id(),
+                                device,
+                                node.incarnation(),
+                                !node.maintenance(),
+                                false,
+                                turn.state().clock().now(),
+                                null)));
+        if (!node.maintenance()) {
+            turn.decide(Rule.WATCHDOG, new NodeEvent.MaintenanceBegun(node.name()));
+        }
+        return Answer.yes(
+                node.name() + " gives its guests away, then stops feeding " + device + ", which must reset it");
+    }
+
+    public static void run(Turn turn) {
+        if (turn.input().body() instanceof Heartbeat beat
+                && saysNotFed(turn.state().node(beat.node()), beat)) {
+            turn.observe(state -> WatchdogFold.unfed(state, beat));
+        }
+        for (NodeState node : turn.state().nodes().values()) {
+            WatchdogTrial trial = trialOf(node);
+            if (trial != null) {
+                step(turn, node, trial);
+            }
+        }
+    }
+
+    private static String refusalOf(ClusterState state, NodeState node) {
+        for (NodeState other : state.nodes().values()) {
+            if (FenceCommands.busy(other) != null) {
+                return FenceCommands.busy(other) + "; wait until that is over";
+            }
+            if (trialOf(other) != null) {
+                return "the watchdog of " + other.name() + " is being tested; wait until that is over";
+            }
+        }
+        if (!node.isLive()) {
+            return node.name() + " is " + node.liveness().name().toLowerCase(Locale.ROOT)
+                    + "; only a live node can be tested";
+        }
+        if (!WatchdogDevice.isNamedBy(node.guardKind())) {
+            return node.name() + " has no watchdog device; set 'watchdog' in its node.yaml and restart it";
+        }
+        String obstacle = obstacleToReset(state);
+        if (obstacle != null) {
+            return obstacle;
+        }
+        for (GuestState guest : state.guestsOn(node.name())) {
+            Candidates others = Candidates.of(state, guest, node.name());
+            if (guest.isWanted() && others.best() == null) {
+                return "no node can take " + guest.name() + ", so stop it first: "
+                        + String.join("; ", others.refused());
+            }
+        }
+        return null;
+    }
+
+    /** Why no machine may be lost on purpose now; null if one may. */
+    private static String obstacleToReset(ClusterState state) {
+        if (state.frozen() != null) {
+            return "the cluster is frozen: " + state.frozen().reason();
+        }
+        return state.settings().voters().stream()
+                .filter(voter -> !state.node(voter).isLive())
+                .findFirst()
+                .map(voter -> voter + " is not live, and the test takes one more machine away")
+                .orElse(null);
+    }
+
+    private static void step(Turn turn, NodeState node, WatchdogTrial trial) {
+        Duration waited = turn.state().clock().now().minus(trial.since());
+        boolean rebooted =
+                node.incarnation().boot() > trial.incarnation().boot() && !node.isOfMachineBefore(trial.incarnation());
+        boolean ended = node.liveness() == Liveness.LAPSED || node.liveness() == Liveness.STOPPED;
+        if (rebooted && trial.unfed() != null) {
+            judgeReset(turn, node, trial);
+        } else if (ended || !node.incarnation().equals(trial.incarnation())) {
+            abandon(turn, node, trial, node.name() + " stopped, restarted or lost its lease");
+        } else if (!node.maintenance()) {
+            abandon(turn, node, trial, "the maintenance of " + node.name() + " was turned off");
+        } else if (!trial.ordered()) {
+            awaitGuests(turn, node, trial, waited);
+        } else {
+            awaitReset(turn, node, trial, waited);
+        }
+    }
+
+    private static void awaitGuests(Turn turn, NodeState node, WatchdogTrial trial, Duration waited) {
+        ClusterState state = turn.state();
+        boolean empty = node.running().isEmpty() && state.guestsOn(node.name()).isEmpty();
+        String obstacle = empty ? obstacleToReset(state) : "guests are still on " + node.name();
+        obstacle = obstacle != null ? obstacle : VoterSync.whyNeeded(state, node.name());
+        if (obstacle == null && node.isLive()) {
+            turn.decide(
+                    Rule.WATCHDOG,
+                    new WatchdogTestBegun(
+                            node.name(), trial.orderedAt(state.clock().now())));
+        } else if (waited.compareTo(MOVED_WITHIN) > 0) {
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    "after " + DurationText.of(MOVED_WITHIN) + " " + (obstacle == null ? "it is silent" : obstacle));
+        }
+    }
+
+    private static void awaitReset(Turn turn, NodeState node, WatchdogTrial trial, Duration waited) {
+        UnfedBeats unfed = trial.unfed();
+        if (unfed == null && waited.compareTo(OBEYED_WITHIN) > 0) {
+            abandon(turn, node, trial, node.name() + " did not report that it stopped feeding; see its logs/node.log");
+        } else if (unfed != null
+                && unfed.lasted().compareTo(never(unfed, turn.state().settings().timing())) > 0) {
+            judge(
+                    turn,
+                    node,
+                    trial,
+                    false,
+                    "no reset " + DurationText.of(unfed.lasted()) + " after the last feed; its timeout is "
+                            + DurationText.of(unfed.wd()));
+        } else if (waited.compareTo(BACK_WITHIN) > 0) {
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    node.name() + " fell silent and was not back after " + DurationText.of(BACK_WITHIN));
+        }
+    }
+
+    private static Duration never(UnfedBeats unfed, Timing timing) {
+        return unfed.wd().multipliedBy(NEVER_AFTER_TIMEOUTS).plus(timing.margin());
+    }
+
+    private static void judgeReset(Turn turn, NodeState node, WatchdogTrial trial) {
+        Timing timing = turn.state().settings().timing();
+        UnfedBeats unfed = trial.unfed();
+        Duration limit = unfed.wd().plus(timing.margin());
+        String seen =
+                "the last heartbeat before the reset came " + DurationText.of(unfed.lasted()) + " after the last feed";
+        if (unfed.lasted().plus(timing.beat()).plus(WatchdogDevice.TIME_TO_KILL).compareTo(unfed.wd()) < 0) {
+            abandon(turn, node, trial, seen + ", too early for a timeout of " + DurationText.of(unfed.wd()));
+        } else {
+            judge(
+                    turn,
+                    node,
+                    trial,
+                    unfed.lasted().compareTo(limit) <= 0,
+                    seen + " (timeout " + DurationText.of(unfed.wd()) + ", limit " + DurationText.of(limit) + ")");
+        }
+    }
+
+    private static void judge(Turn turn, NodeState node, WatchdogTrial trial, boolean passed, String result) {
+        WatchdogVerdict verdict = new WatchdogVerdict(trial.device(), trial.incarnation(), passed, result);
+        end(turn, node, trial, new WatchdogJudged(node.name(), trial.commandId(), verdict, null));
+    }
+
+    private static void abandon(Turn turn, NodeState node, WatchdogTrial trial, String why) {
+        end(turn, node, trial, new WatchdogJudged(node.name(), trial.commandId(), null, why));
+    }
+
+    private static void end(Turn turn, NodeState node, WatchdogTrial trial, WatchdogJudged judged) {
+        turn.decide(Rule.WATCHDOG, judged);
+        if (trial.ownsMaintenance() && node.maintenance()) {
+            turn.decide(Rule.WATCHDOG, new NodeEvent.MaintenanceEnded(node.name()));
+        }
+    }
+
+    /** Only a heartbeat that was accepted as the node's newest counts. */
+    private static boolean saysNotFed(NodeState node, Heartbeat beat) {
+        WatchdogTrial trial = trialOf(node);
+        return trial != null
+                && trial.ordered()
+                && beat.incarnation().equals(trial.incarnation())
+                && beat.sentAt().equals(node.sentAt())
+                && beat.guardKind().equals(WatchdogDevice.notFed(trial.device()));
+    }
+
+    private static WatchdogTrial trialOf(NodeState node) {
+        return node.watchdog() == null ? null : node.watchdog().trial();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.node.Carrier;
+import dev.holdfast.core.node.HostInterface;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.util.Collection;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The guests that may have a step to take: those that are not settled, and all on a node that may send its guests away. For any
+ * other guest {@link NextStep} decides nothing. A step changes no node and no other guest, so one agenda holds for a whole turn.
+ */
+final class Agenda {
+
+    private Agenda() {}
+
+    /** Their names, in order. */
+    static Collection<String> of(ClusterState state) {
+        SortedSet<String> names = null;
+        for (NodeState node : state.nodes().values()) {
+            if (node.isLive() && maySendAway(node)) {
+                names = names == null ? new TreeSet<>(state.unsettledGuests()) : names;
+                for (GuestState guest : state.guestsOn(node.name())) {
+                    names.add(guest.name());
+                }
+            }
+        }
+        return names == null ? state.unsettledGuests() : names;
+    }
+
+    private static boolean maySendAway(NodeState node) {
+        for (HostInterface link : node.interfaces()) {
+            if (link.carrier() == Carrier.DOWN) {
+                return true;
+            }
+        }
+        return node.closed() != null || node.givesGuestsAway() || Pools.drivesAway(node);
+    }
+}

@@ -1,0 +1,219 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.decide.Commands;
+import dev.holdfast.core.decide.membership.RoleRules;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.Move;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Sorted;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * The nodes a guest could go to, best first: not failed on before, freshest replica, then the node asked for, then the
+ * guest's preferences, then load, then the order of the nodes; and why the others were refused.
+ *
+ * @param refusal why a node was refused; null if it was not
+ */
+public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<String> refusal) {
+
+    /**
+     * Candidates that hold a replica.
+     *
+     * @param except a node not to be considered; null for none
+     */
+    public static Candidates of(ClusterState state, GuestState guest, String except) {
+        List<String> ranked = new ArrayList<>();
+        for (String node : guest.replicas().keySet()) {
+            if (!node.equals(except) && refusalOf(state, guest, node) == null) {
+                ranked.add(node);
+            }
+        }
+        ranked.sort(ReadinessRules.readyFirst(state, guest)
+                .thenComparing(untriedFirst(guest))
+                .thenComparing(byFreshness(guest))
+                .thenComparing(askedFirst(guest))
+                .thenComparing(byPreference(state, guest)));
+        return new Candidates(ranked, state.settings(), node -> node.equals(except) ? null : refusalOf(state, guest, node));
+    }
+
+    /** Candidates for a guest that has no data yet. */
+    static Candidates forNewGuest(ClusterState state, GuestState guest) {
+        List<String> targets = guest.spec().replication().targets();
+        Collection<String> possible = targets.isEmpty() ? state.settings().nodes() : Sorted.set(targets);
+        List<String> ranked = new ArrayList<>();
+        for (String node : possible) {
+            if (refusalOfNode(state, guest, node) == null) {
+                ranked.add(node);
+            }
+        }
+        ranked.sort(ReadinessRules.readyFirst(state, guest)
+                .thenComparing(untriedFirst(guest))
+                .thenComparing(askedFirst(guest))
+                .thenComparing(byPreference(state, guest)));
+        return new Candidates(ranked, state.settings(), node -> refusalOfNode(state, guest, node));
+    }
+
+    /** Why the others were refused, in the order of the nodes. Worded only when asked for: that is a sentence for each node. */
+    public List<String> refused() {
+        return settings.nodes().stream().map(refusal).filter(Objects::nonNull).toList();
+    }
+
+    /** The best one; null if there is none. */
+    public String best() {
+        return ranked.isEmpty() ? null : ranked.getFirst();
+    }
+
+    /**
+     * The node to which a guest that runs goes back: one its owner prefers to where it is, that did not turn it away
+     * before, and whose replica is of the present run, so that little is left to send. Null for none.
+     */
+    static String preferredTo(ClusterState state, GuestState guest, Runner runner) {
+        List<String> preferred = guest.spec().nodes().preferred();
+        int here = preferred.indexOf(runner.node());
+        return preferred.subList(0, here < 0 ? preferred.size() : here).stream()
+                .filter(node -> !guest.attempts().tried().contains(node))
+                .filter(node -> refusalOf(state, guest, node) == null)
+                .filter(node -> guest.replicas().get(node).epoch() == runner.epoch())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Why the guest cannot be recovered there; null if it can. */
+    public static String refusalOf(ClusterState state, GuestState guest, String node) {
+        String refusal = refusalOfNode(state, guest, node);
+        if (refusal != null) {
+            return refusal;
+        }
+        if (!guest.replicas().containsKey(node)) {
+            return node + " holds no replica";
+        }
+        return runsOnLiveNode(state, guest) ? ReadinessRules.lack(state, guest, node) : null;
+    }
+
+    private static boolean runsOnLiveNode(ClusterState state, GuestState guest) {
+        return guest.phase() instanceof GuestPhase.Running running && state.node(running.runner().node()).isLive();
+    }
+
+    /** Why the node takes no guest, or not this one; null if it does. */
+    public static String refusalOfNode(ClusterState state, GuestState guest, String name) {
+        String refusal = refusalApartFromPool(state, guest, name);
+        return refusal != null ? refusal : refusalByPool(state.node(name));
+    }
+
+    /**
+     * Why a guest whose newest volume is on the node does not start there; null if it may. It does not come to the
+     * pool, it is on it: only a faulted one keeps it from starting.
+     */
+    public static String refusalToStay(ClusterState state, GuestState guest, String name) {
+        String refusal = refusalApartFromPool(state, guest, name);
+        return refusal != null || !Pools.isFaulted(state.node(name)) ? refusal : refusalByPool(state.node(name));
+    }
+
+    /** Whether only the node's pool keeps the guest from it. */
+    static boolean isRefusedByPool(ClusterState state, GuestState guest, String name) {
+        return refusalApartFromPool(state, guest, name) == null && refusalByPool(state.node(name)) != null;
+    }
+
+    private static String refusalByPool(NodeState node) {
+        return node.poolTrouble() == null ? null : node.name() + "'s " + node.poolTrouble();
+    }
+
+    /** As {@link #refusalOfNode}, for whoever counts the memory of machines itself. */
+    static String refusalApartFromMemory(ClusterState state, GuestState guest, String name) {
+        String refusal = refusalApartFromPool(state, guest, name, false);
+        return refusal != null ? refusal : refusalByPool(state.node(name));
+    }
+
+    private static String refusalApartFromPool(ClusterState state, GuestState guest, String name) {
+        return refusalApartFromPool(state, guest, name, true);
+    }
+
+    private static String refusalApartFromPool(ClusterState state, GuestState guest, String name, boolean countsMemory) {
+        NodeState node = state.node(name);
+        if (!state.isNode(name)) {
+            return Commands.noNode(state, name);
+        }
+        if (!guest.spec().replication().isTarget(name)) {
+            return name + " is not in replication.targets " + guest.spec().replication().targets();
+        }
+        if (node.liveness() != Liveness.LIVE) {
+            return name + " is " + node.liveness().name().toLowerCase(Locale.ROOT);
+        }
+        if (node.closed() != null) {
+            return name + " is " + node.closed();
+        }
+        if (!node.hasGuard()) {
+            return name + " has no guard";
+        }
+        if (!guest.spec().nodes().allows(name)) {
+            return name + " is not among the nodes allowed";
+        }
+        String lacking = countsMemory
+                ? MachineHosting.refusal(state, guest, name)
+                : MachineHosting.refusalApartFromMemory(guest, node);
+        return lacking != null ? lacking : GuestLinks.refusal(guest.spec(), node);
+    }
+
+    /**
+     * A node the guest kept failing on comes last, even with a fresher replica, once restarts are used up; and the one to
+     * which it is relocated for that comes first, until they are used up there too.
+     */
+    private static Comparator<String> untriedFirst(GuestState guest) {
+        boolean usedUp = guest.attempts().usedUp(guest.spec().restart());
+        boolean relocates = !usedUp && guest.move() != null && guest.move().purpose() == Move.Purpose.RELOCATION;
+        return Comparator.<String, Boolean>comparing(node -> !(relocates && node.equals(guest.move().to())))
+                .thenComparing(node -> usedUp && guest.attempts().tried().contains(node));
+    }
+
+    private static Comparator<String> askedFirst(GuestState guest) {
+        return Comparator.comparing(node -> guest.move() == null || !node.equals(guest.move().to()));
+    }
+
+    private static Comparator<String> byFreshness(GuestState guest) {
+        return (a, b) -> {
+            Snapshot one = guest.replicas().get(a);
+            Snapshot other = guest.replicas().get(b);
+            if (one.isAtLeast(other) && other.isAtLeast(one)) {
+                return 0;
+            }
+            return one.isAtLeast(other) ? -1 : 1;
+        };
+    }
+
+    private static Comparator<String> byPreference(ClusterState state, GuestState guest) {
+        return byPreference(state, guest, node -> load(state, node));
+    }
+
+    /** @param load how many guests a node has */
+    static Comparator<String> byPreference(ClusterState state, GuestState guest, ToLongFunction<String> load) {
+        List<String> preferred = guest.spec().nodes().preferred();
+        return Comparator.<String>comparingInt(
+                        node -> preferred.contains(node) ? preferred.indexOf(node) : preferred.size())
+                .thenComparing(node -> RoleRules.leads(state.node(node)))
+                .thenComparingLong(load)
+                .thenComparingInt(state::positionOf);
+    }
+
+    /** What is on its way there counts: all guests of a node that failed are placed before the first of them starts. */
+    private static long load(ClusterState state, String node) {
+        return state.load(node).guests();
+    }
+
+    /** Whether it may run there, or is on its way. */
+    static boolean takesRoomOn(GuestState guest, String node) {
+        return guest.mayRunOn(node) || node.equals(guest.destination());
+    }
+}

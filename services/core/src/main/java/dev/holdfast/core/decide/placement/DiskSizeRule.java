@@ -1,0 +1,31 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.guest.ByteSizeText;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.state.GuestState;
+import java.util.Objects;
+
+/** A disk never gets smaller. A size that stays as it was is not judged, so that it blocks no other change. */
+final class DiskSizeRule {
+
+    private DiskSizeRule() {}
+
+    /** Why the guest, null if it is new, cannot be changed so; null if it can. */
+    static String refusalOf(GuestState known, GuestSpec next) {
+        if (known == null || known.spec().machine() == null || next.machine() == null) {
+            return null;
+        }
+        for (MachineDisk disk : next.machine().disks()) {
+            Long has = known.disks().get(disk.file());
+            boolean stays = known.spec().machine().disks().stream()
+                    .anyMatch(
+                            old -> old.file().equals(disk.file()) && Objects.equals(old.sizeBytes(), disk.sizeBytes()));
+            if (has != null && disk.sizeBytes() != null && disk.sizeBytes() < has && !stays) {
+                return "size " + ByteSizeText.of(disk.sizeBytes()) + " is less than the " + ByteSizeText.of(has)
+                        + " that disk " + disk.file() + " has; a disk can only grow";
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.decide.Commands;
+import dev.holdfast.core.decide.StoredText;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.SupervisionEvent;
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Supervision;
+import java.time.Duration;
+
+/** While a person works on a guest, its probe only reports. All else goes on, the failover from a lost node too. */
+public final class GuestMaintenance {
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(7);
+
+    private GuestMaintenance() {}
+
+    public static Commands.Answer answer(Turn turn, GuestState guest, OperatorCommand command) {
+        return command.request() instanceof OperatorCommand.BeginGuestMaintenance begin
+                ? begin(turn, guest, command, begin.duration())
+                : end(turn, guest, command);
+    }
+
+    private static Commands.Answer begin(Turn turn, GuestState guest, OperatorCommand command, Duration duration) {
+        if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+            return Commands.Answer.no("maintenance must last from 1 s to 7 days, not " + duration.toMillis() + " ms");
+        }
+        if (!turn.state().hasNodeTimers()) {
+            return Commands.Answer.no("the nodes have only just started; ask again in a moment");
+        }
+        turn.decide(Rule.OPERATOR, begun(guest, command, duration));
+        return Commands.Answer.yes(guest.name() + " is in maintenance for " + DurationText.of(duration)
+                + ": its probe only reports, and the loss of its node is still failed over");
+    }
+
+    private static SupervisionEvent begun(GuestState guest, OperatorCommand command, Duration duration) {
+        return new SupervisionEvent.GuestMaintenanceBegun(
+                guest.name(), StoredText.of(command.who()), StoredText.masked(command.why()), duration);
+    }
+
+    /** The person has perhaps only just started its service again, so a silent guest gets the time of a start. */
+    private static Commands.Answer end(Turn turn, GuestState guest, OperatorCommand command) {
+        Supervision.Maintenance maintenance = guest.supervised().maintenance();
+        if (maintenance == null) {
+            return Commands.Answer.yes(guest.name() + " is not in maintenance");
+        }
+        if (maintenance.silent()) {
+            Duration within = guest.spec().probe().timing().startWithin();
+            turn.decide(Rule.OPERATOR, begun(guest, command, within));
+            return Commands.Answer.yes(guest.name() + " does not answer yet: its maintenance ends in "
+                    + DurationText.of(within) + " (probe.startWithin), and it is restarted unless it answers by then");
+        }
+        turn.decide(
+                Rule.OPERATOR,
+                new SupervisionEvent.GuestMaintenanceEnded(guest.name(), StoredText.of(command.who()) + " ended it"));
+        return Commands.Answer.yes("the maintenance of " + guest.name() + " is over");
+    }
+
+    /** Ends a maintenance whose time is over, and restarts a guest that hangs. False if there is none such. */
+    static boolean expire(Turn turn, GuestState guest) {
+        Supervision.Maintenance maintenance = guest.supervised().maintenance();
+        if (maintenance == null || turn.state().clock().now().compareTo(maintenance.until()) < 0) {
+            return false;
+        }
+        turn.decide(Rule.OPERATOR, new SupervisionEvent.GuestMaintenanceEnded(guest.name(), "its time is over"));
+        if (maintenance.silent() && guest.isWanted() && guest.phase() instanceof GuestPhase.Running running) {
+            Runner runner = running.runner();
+            turn.decide(
+                    Rule.RESTART_POLICY,
+                    new GuestEvent.StopGuest(
+                            guest.name(),
+                            runner.epoch(),
+                            runner.node(),
+                            runner.incarnation(),
+                            true,
+                            "it does not answer at the end of its maintenance"));
+        }
+        return true;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import java.util.Comparator;
+import java.util.function.ToLongFunction;
+
+/** The rules of {@link Candidates}, for a placement that is only supposed. The caller counts guests and memory. */
+public final class PlacementRules {
+
+    private PlacementRules() {}
+
+    /** Why the node would not take the guest even with a replica and enough memory; null if it would. */
+    public static String refusal(ClusterState state, GuestState guest, String node) {
+        return Candidates.refusalApartFromMemory(state, guest, node);
+    }
+
+    /** What the node lacks to start the guest now, by its heartbeats and its own check; null for nothing known. */
+    public static String lack(ClusterState state, GuestState guest, String node) {
+        String byBeats = MachineHosting.refusal(state, guest, node);
+        return byBeats != null ? byBeats : ReadinessRules.lack(state, guest, node);
+    }
+
+    /**
+     * The best node first. Replicas of one run count as equally fresh: which of them is ahead changes with each
+     * snapshot.
+     *
+     * @param load how many guests a node would have
+     */
+    public static Comparator<String> order(ClusterState state, GuestState guest, ToLongFunction<String> load) {
+        return Comparator.<String>comparingLong(node -> guest.replicas().containsKey(node)
+                        ? -guest.replicas().get(node).epoch()
+                        : 0)
+                .thenComparing(Candidates.byPreference(state, guest, load));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.backup.BackupOrders;
+import dev.holdfast.core.decide.backup.BackupRules;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.StorageEvent;
+import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import java.util.Map;
+
+/**
+ * A guest is renamed by one decision, taken when nothing can run it (rule R8). Its data keeps its storage name, so no
+ * node has anything to do, and none has to be there.
+ */
+public final class Renames {
+
+    private Renames() {}
+
+    public static Answer answer(Turn turn, GuestState guest, OperatorCommand.RenameGuest rename) {
+        String refusal = refusalOfName(turn.state(), guest, rename.to());
+        refusal = refusal == null ? refusalOfMoment(turn.state(), guest, rename.restart()) : refusal;
+        if (refusal != null) {
+            return Answer.no(refusal);
+        }
+        turn.decide(Rule.OPERATOR, new StorageEvent.GuestRenaming(guest.name(), rename.to()));
+        return Answer.yes(guest.name() + (guest.runners().isEmpty() ? " is" : " is stopped, and then") + " renamed to "
+                + rename.to());
+    }
+
+    private static String refusalOfName(ClusterState state, GuestState guest, String to) {
+        try {
+            guest.spec().named(to, null);
+        } catch (InvalidGuestSpec invalid) {
+            return "the new name '" + to
+                    + "' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'";
+        }
+        if (state.guests().containsKey(to)) {
+            return "guest " + to + " already exists";
+        }
+        Map<String, String> renames = state.storage().renames();
+        return renames.containsValue(to) && !to.equals(renames.get(guest.name()))
+                ? "another guest is being renamed to " + to
+                : null;
+    }
+
+    private static String refusalOfMoment(ClusterState state, GuestState guest, boolean restart) {
+        if (guest.removing()) {
+            return guest.name() + " is being removed";
+        }
+        if (guest.destination() != null) {
+            return guest.name() + " is on its way to " + guest.destination() + "; ask again when it runs there";
+        }
+        if (state.frozen() != null || state.suspended()) {
+            return "no guest can start at present; see 'status'";
+        }
+        if (guest.runners().isEmpty()) {
+            return null;
+        }
+        if (guest.requested() == RequestedState.IGNORED || guest.phase() instanceof GuestPhase.Errored) {
+            return guest.name() + " may run, and is ignored or in error; stop it first with 'guest disable'";
+        }
+        return restart ? null : guest.name() + " runs, and has to restart for its new name; stop it, or add --yes";
+    }
+
+    /** The next step of each rename. {@link NextStep} starts none of these guests meanwhile. */
+    static void run(Turn turn) {
+        turn.state().storage().renames().forEach((name, to) -> {
+            ClusterState state = turn.state();
+            GuestState guest = state.guests().get(name);
+            if (state.frozen() != null || state.suspended()) {
+                return;
+            }
+            if (guest.phase() instanceof GuestPhase.Running running) {
+                stop(turn, guest, running.runner());
+            } else if (guest.runners().isEmpty() && !isNamed(state, name) && !isNamed(state, to)) {
+                if (BackupRules.isBackedUp(guest)) {
+                    BackupOrders.cancel(turn, name, "the guest is renamed");
+                }
+                turn.decide(
+                        Rule.OPERATOR,
+                        new StorageEvent.GuestRenamed(to, name, guest.spec().storageName()));
+            }
+        });
+    }
+
+    private static void stop(Turn turn, GuestState guest, Runner runner) {
+        if (guest.requested() != RequestedState.IGNORED
+                && turn.state().node(runner.node()).isLive()) {
+            turn.decide(
+                    Rule.OPERATOR,
+                    new GuestEvent.StopGuest(
+                            guest.name(),
+                            runner.epoch(),
+                            runner.node(),
+                            runner.incarnation(),
+                            false,
+                            "it is being renamed"));
+        }
+    }
+
+    /** A heartbeat that names a guest which the log does not know puts the log in doubt (rule R10). */
+    private static boolean isNamed(ClusterState state, String guest) {
+        return state.nodes().values().stream()
+                .anyMatch(node -> node.mayRunWhatItNames() && node.running().containsKey(guest));
+    }
+}

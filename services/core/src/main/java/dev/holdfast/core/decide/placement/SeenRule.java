@@ -1,0 +1,165 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.OperatorCommand.Request;
+import dev.holdfast.core.message.Seen;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Discharged;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A command that carries what the person saw is refused if that has changed in a way that matters to it.
+ *
+ * <pre>
+ * any request                          it is another cluster
+ * ConfirmOff                           the node has sent a heartbeat since, or has a newer incarnation
+ * drain, shutdown, replace, drill      the node has a newer incarnation
+ * AcceptLoss                           the guest was started since, or the snapshot is another, or the loss larger
+ * ClearGuest                           the guest was started since
+ * switchover, drill, stop, disable     the guest is on another node
+ * DeleteGuestData                      there was no such guest, and now there is
+ * </pre>
+ */
+public final class SeenRule {
+
+    private static final String LOOK_AGAIN = "; look again before you repeat this";
+
+    private SeenRule() {}
+
+    /**
+     * What a person sees who asks for that in this state.
+     *
+     * @param state must have settings
+     * @param newest the newest heartbeat of a node that was shown, as the published state may lag; empty for none
+     */
+    public static Seen of(ClusterState state, Request request, Function<String, Optional<Heartbeat>> newest) {
+        String cluster = state.settings().clusterId();
+        return switch (request) {
+            case OperatorCommand.AttentionRequest _ -> new Seen(cluster, null, null);
+            case OperatorCommand.NodeRequest about ->
+                new Seen(cluster, node(state.node(about.node()), newest.apply(about.node())), null);
+            default -> new Seen(cluster, null, guest(state, request));
+        };
+    }
+
+    private static Seen.Node node(NodeState node, Optional<Heartbeat> newest) {
+        Stream<Seen.Node> decided = Stream.ofNullable(node.incarnation()).map(it -> new Seen.Node(it, node.sentAt()));
+        return Stream.concat(decided, newest.stream().map(beat -> new Seen.Node(beat.incarnation(), beat.sentAt())))
+                .max(Comparator.comparing(Seen.Node::incarnation).thenComparing(Seen.Node::sentAt))
+                .orElse(null);
+    }
+
+    private static Seen.Guest guest(ClusterState state, Request request) {
+        GuestState guest = state.guests().get(request.target());
+        if (guest == null) {
+            return null;
+        }
+        Stream<Runner> written = Stream.ofNullable(guest.lastWriter())
+                .map(writer -> new Runner(writer.node(), writer.incarnation(), writer.epoch()));
+        Optional<Runner> last = Stream.of(
+                        guest.runners().stream(), guest.discharged().stream().map(Discharged::runner), written)
+                .flatMap(Function.identity())
+                .max(Comparator.comparingLong(Runner::epoch));
+        Snapshot next = request instanceof OperatorCommand.AcceptLoss ? toPromote(state, guest) : null;
+        return new Seen.Guest(
+                last.map(Runner::epoch).orElse(0L),
+                last.map(Runner::node).orElse(null),
+                next == null ? null : next.id(),
+                next == null ? null : DataLoss.of(state, guest, next));
+    }
+
+    private static Snapshot toPromote(ClusterState state, GuestState guest) {
+        String best = Candidates.of(state, guest, null).best();
+        return best == null ? null : guest.replicas().get(best);
+    }
+
+    /** The new facts that refuse the command; null if it carries nothing seen, or nothing that matters has changed. */
+    public static String refusalOf(ClusterState state, OperatorCommand command) {
+        Seen seen = command.seen();
+        if (seen == null) {
+            return null;
+        }
+        if (!seen.clusterId().equals(state.settings().clusterId())) {
+            return "this is cluster " + state.settings().clusterId() + ", not the one that you saw; nothing was done";
+        }
+        String changed = switch (command.request()) {
+            case OperatorCommand.AttentionRequest _,
+                    OperatorCommand.BackupCommand _,
+                    OperatorCommand.BeginMaintenance _,
+                    OperatorCommand.EndMaintenance _ -> null;
+            case OperatorCommand.NodeRequest request -> ofNode(state.node(request.node()), request, seen.node());
+            default -> ofGuest(state, command.request(), seen.guest());
+        };
+        return changed == null ? null : changed + LOOK_AGAIN;
+    }
+
+    /** The person may have seen heartbeats that are not decided upon yet: only what is newer here is news. */
+    private static String ofNode(NodeState node, Request request, Seen.Node seen) {
+        if (node.incarnation() == null) {
+            return null;
+        }
+        String liveness = node.liveness().name().toLowerCase(Locale.ROOT);
+        if (seen == null || node.incarnation().isNewerThan(seen.incarnation())) {
+            return node.name() + " has started since you looked: it is incarnation " + node.incarnation() + " now, and "
+                    + liveness;
+        }
+        boolean hasSent =
+                node.incarnation().equals(seen.incarnation()) && node.sentAt().compareTo(seen.sentAt()) > 0;
+        return hasSent && request instanceof OperatorCommand.ConfirmOff
+                ? node.name() + " has sent a heartbeat since you looked, so it was not off; it is " + liveness + " now"
+                : null;
+    }
+
+    private static String ofGuest(ClusterState state, Request request, Seen.Guest seen) {
+        Seen.Guest now = guest(state, request);
+        if (now == null) {
+            return null;
+        }
+        String name = request.target();
+        Seen.Guest before = seen == null ? new Seen.Guest(0, null, null, null) : seen;
+        String started = now.epoch() == before.epoch()
+                ? null
+                : name + " was started since you looked: on " + now.node() + ", under epoch " + now.epoch();
+        return switch (request) {
+            case OperatorCommand.AcceptLoss _ -> started != null ? started : ofLoss(state, name, before, now);
+            case OperatorCommand.ClearGuest _ -> started;
+            case OperatorCommand.DeleteGuestData _ -> seen == null ? name + " was added since you looked" : null;
+            case OperatorCommand.Switchover _,
+                    OperatorCommand.DrillGuest _,
+                    OperatorCommand.RequestStop _,
+                    OperatorCommand.RequestDisable _ -> Objects.equals(now.node(), before.node()) ? null : started;
+            default -> null;
+        };
+    }
+
+    /** An unknown loss is larger than any other. */
+    private static String ofLoss(ClusterState state, String name, Seen.Guest seen, Seen.Guest now) {
+        if (now.snapshot() == null) {
+            return seen.snapshot() == null
+                    ? null
+                    : "no live node can start " + name + " from the snapshot that you saw";
+        }
+        if (!now.snapshot().equals(seen.snapshot())) {
+            return name + " would now start from another snapshot ("
+                    + toPromote(state, state.guests().get(name)) + ") and lose " + text(now.loss());
+        }
+        boolean isLarger =
+                seen.loss() != null && (now.loss() == null || now.loss().compareTo(seen.loss()) > 0);
+        return isLarger ? name + " would now lose " + text(now.loss()) + ", not " + text(seen.loss()) : null;
+    }
+
+    private static String text(Duration loss) {
+        return loss == null ? "an unknown time" : loss.toMillis() + " ms";
+    }
+}

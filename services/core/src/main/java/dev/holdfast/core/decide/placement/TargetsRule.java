@@ -1,0 +1,49 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.message.GuestSpecChange;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** A change of {@code replication.targets} never leaves a guest's newest data behind. */
+final class TargetsRule {
+
+    private TargetsRule() {}
+
+    /** Why the guest cannot have these targets; null if it can. */
+    static String refusalOf(ClusterState state, GuestSpecChange change) {
+        ReplicationPolicy policy = change.spec().replication();
+        for (String node : policy.targets()) {
+            if (!state.isNode(node)) {
+                return "replication.targets names '" + node + "', which is no node; choose from " + state.settings().nodes();
+            }
+        }
+        for (String node : state.settings().nodes()) {
+            if (!policy.isTarget(node) && holdsNewest(state, change, node)) {
+                return "replication.targets " + policy.targets() + " leaves out " + node + ", which holds the newest data of "
+                        + change.spec().name() + "; keep " + node + " in the list until 'guest switchover' has moved the guest";
+            }
+        }
+        return null;
+    }
+
+    private static boolean holdsNewest(ClusterState state, GuestSpecChange change, String node) {
+        GuestState guest = state.guests().get(change.spec().name());
+        if (guest == null) {
+            return change.earlier() != null && change.earlier().newestOn().filter(node::equals).isPresent();
+        }
+        boolean wroteLast = guest.lastWriter() != null && guest.lastWriter().node().equals(node) && guest.liveCopies().contains(node);
+        return wroteLast || Candidates.takesRoomOn(guest, node);
+    }
+
+    /** A live node that is no target any more and holds a newer replica than that snapshot. */
+    static Optional<String> formerTargetAheadOf(ClusterState state, GuestState guest, Snapshot snapshot) {
+        return guest.replicas().keySet().stream()
+                .filter(node -> !snapshot.isAtLeast(guest.replicas().get(node)))
+                .filter(node -> !guest.spec().replication().isTarget(node) && state.node(node).isLive() && state.isNode(node))
+                .min(Comparator.comparingInt(state::positionOf));
+    }
+}

@@ -1,0 +1,2 @@
+/** Applies events to the state. */
+package dev.holdfast.core.fold;

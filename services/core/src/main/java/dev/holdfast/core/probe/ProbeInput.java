@@ -1,0 +1,27 @@
+package dev.holdfast.core.probe;
+
+import java.time.Duration;
+
+/** What can happen to a guest that is being probed. */
+public sealed interface ProbeInput {
+
+    /**
+     * A probe has ended.
+     *
+     * @param weight the part of the probe's time in which Holdfast did not pause the guest, 0 to 1
+     */
+    record Probed(ProbeResult result, double weight) implements ProbeInput {
+    }
+
+    /** Holdfast has paused the guest for so long since the probe before. */
+    record Paused(Duration time) implements ProbeInput {
+    }
+
+    /** The virtual machine was reset. */
+    record Reset() implements ProbeInput {
+    }
+
+    /** The virtual machine has read and written so many bytes since the last input of this kind. */
+    record DiskWork(long bytes) implements ProbeInput {
+    }
+}

@@ -1,0 +1,2 @@
+/** Judges a guest by the results of its probe. */
+package dev.holdfast.core.probe;

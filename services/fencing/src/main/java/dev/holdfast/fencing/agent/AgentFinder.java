@@ -1,0 +1,60 @@
+package dev.holdfast.fencing.agent;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds fence agents and their tools by name.
+ *
+ * @param folders where to look, in this order
+ */
+public record AgentFinder(List<Path> folders) {
+
+    private static final Pattern NAME = Pattern.compile("fence_[a-z0-9_-]{1,40}");
+
+    /** Daemons and commands of other cluster software, which lie beside the agents. */
+    private static final Set<String> NO_AGENTS = Set.of(
+            "fence_ack_manual",
+            "fence_check",
+            "fence_kdump_send",
+            "fence_legacy",
+            "fence_node",
+            "fence_sanlockd",
+            "fence_tool",
+            "fence_virtd");
+
+    public AgentFinder {
+        folders = List.copyOf(folders);
+    }
+
+    /** Looks on the PATH of this process, then in /usr/sbin. */
+    public static AgentFinder here() {
+        String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin";
+        return new AgentFinder(Stream.of(path.split(":"))
+                .map(Path::of)
+                .filter(Path::isAbsolute)
+                .toList());
+    }
+
+    /** Whether an agent may have this name. No other program is ever run as one. */
+    public static boolean isAgentName(String name) {
+        return NAME.matcher(name).matches() && !NO_AGENTS.contains(name);
+    }
+
+    public Optional<Path> agent(String name) {
+        return isAgentName(name) ? program(name) : Optional.empty();
+    }
+
+    /** @param name a name, or an absolute path */
+    public Optional<Path> program(String name) {
+        return folders.stream()
+                .map(folder -> folder.resolve(name))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+}

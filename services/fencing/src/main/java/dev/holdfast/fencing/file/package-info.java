@@ -1,0 +1,2 @@
+/** Reads the fencing file. */
+package dev.holdfast.fencing.file;

@@ -1,2 +1,0 @@
-/** Addresses on this machine's interfaces, by what the kernel understands: no program is started for them. */
-package dev.holdfast.guard.network;

@@ -1,0 +1,56 @@
+package dev.holdfast.host.file;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+
+/**
+ * Lets the pipe to or from a command hold more than the 64 KiB it has by itself: whoever reads and whoever writes then
+ * take turns on a processor sixteen times less often, and either can go on while the other one waits for its disk.
+ */
+public final class PipeCapacity {
+
+    /** What everybody may ask for, unless the machine is set otherwise (fs.pipe-max-size). */
+    private static final int WANTED = 1 << 20;
+
+    private static final int F_SETPIPE_SZ = 1031;
+    private static final int O_RDWR_CLOEXEC = 02 | 02000000;
+
+    private static final MethodHandle OPEN = function(
+            "open", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT), 2);
+    private static final MethodHandle FCNTL = function(
+            "fcntl",
+            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
+            2);
+    private static final MethodHandle CLOSE =
+            function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 1);
+
+    private PipeCapacity() {}
+
+    /**
+     * Nothing is lost if it fails, or if the command has ended: what it wrote fitted into the pipe as it was.
+     *
+     * @param descriptor of the command at its end of the pipe
+     */
+    public static void raise(Process command, int descriptor) {
+        try (Arena arena = Arena.ofConfined()) {
+            String end = "/proc/" + command.pid() + "/fd/" + descriptor;
+            int pipe = (int) OPEN.invokeExact(arena.allocateFrom(end), O_RDWR_CLOEXEC);
+            if (pipe >= 0) {
+                int ignored = (int) FCNTL.invokeExact(pipe, F_SETPIPE_SZ, WANTED);
+                ignored = (int) CLOSE.invokeExact(pipe);
+            }
+        } catch (Throwable failure) {
+            throw new IllegalStateException("native call failed", failure);
+        }
+    }
+
+    @SuppressWarnings("restricted") // Every program of ours is started with --enable-native-access.
+    private static MethodHandle function(String name, FunctionDescriptor type, int firstVariadic) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name), type, Linker.Option.firstVariadicArg(firstVariadic));
+    }
+}

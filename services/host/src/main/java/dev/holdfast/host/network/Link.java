@@ -1,0 +1,20 @@
+package dev.holdfast.host.network;
+
+import java.util.HexFormat;
+
+/**
+ * A network interface.
+ *
+ * @param index the kernel's number for it
+ * @param up whether it is switched on
+ * @param ethernet whether machines on it find each other by ARP
+ * @param hardware its hardware address; empty if it has none
+ * @param mtu its largest packet, in bytes
+ */
+record Link(int index, boolean up, boolean ethernet, byte[] hardware, int mtu) {
+
+    @Override
+    public String toString() {
+        return index + " " + HexFormat.ofDelimiter(":").formatHex(hardware);
+    }
+}

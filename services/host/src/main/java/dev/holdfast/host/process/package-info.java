@@ -1,0 +1,2 @@
+/** Processes, accounts, control groups and the native calls that they need. */
+package dev.holdfast.host.process;

@@ -1,0 +1,2 @@
+/** The HTTP routes of a node. */
+package dev.holdfast.node.endpoint;

@@ -1,0 +1,329 @@
+package dev.holdfast.node.metrics;
+
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.health.FenceFindings;
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.readiness.FailoverForecast;
+import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.ClusterView;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Progress;
+import dev.holdfast.node.service.LogDiskWatch;
+import dev.holdfast.replication.CopyStatus;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * What a node measures, in the text format that Prometheus scrapes. Durations in seconds, sizes in bytes. Everything is
+ * looked at when somebody scrapes, in the scraper's thread, and answered from memory: a node that nobody watches spends
+ * nothing, and no lock of the heart is taken.
+ */
+public final class Metrics implements AutoCloseable {
+
+    private static final List<String> PHASES =
+            List.of("idle", "promoting", "promoted", "starting", "running", "stopping", "handing", "errored");
+
+    /** Where it looks. All of it answers at once. */
+    public interface Sources {
+
+        /** Whether this process beats. If not, another one of the node tells of lease, guard, cluster and pool. */
+        boolean beats();
+
+        /** What is left of the lease; zero if it is not held. */
+        Duration leaseMargin();
+
+        /** What is left until the guard kills; zero if it is not armed. */
+        Duration guardMargin();
+
+        /** Whether the decision maker's task is at work here. */
+        boolean decides();
+
+        /** Of the guests that run here. */
+        List<CopyStatus> copies();
+
+        /** Null if there is none, or it was not looked at yet. */
+        PoolHealth pool();
+
+        /** As the log says; empty before it was read. */
+        Optional<ClusterView> cluster();
+
+        /** As the log says. */
+        Collection<NodeState> nodes();
+
+        /** As the log says. */
+        Collection<GuestState> guests();
+
+        /** When the certificate of each of the node's services ends; empty without access control. */
+        Map<String, Instant> certificates();
+
+        /** Of the disk on which this node keeps its part of the log; empty if it has none, or it was not looked at yet. */
+        Optional<LogDiskWatch.Room> logDisk();
+
+        /** Records by which what was read of the log is behind its end; empty if that is not known. */
+        OptionalLong lag();
+    }
+
+    private final PrometheusMeterRegistry registry;
+    private final String node;
+    private final Sources sources;
+    private final Tally tally;
+    private final JvmGcMetrics collections = new JvmGcMetrics();
+    private final Map<String, Family> families = new HashMap<>();
+
+    public Metrics(PrometheusMeterRegistry registry, String node, Sources sources, Tally tally) {
+        this.registry = registry;
+        this.node = node;
+        this.sources = sources;
+        this.tally = tally;
+        new JvmMemoryMetrics().bindTo(registry);
+        new JvmThreadMetrics().bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        new FileDescriptorMetrics().bindTo(registry);
+        new UptimeMetrics().bindTo(registry);
+        collections.bindTo(registry);
+    }
+
+    /**
+     * All of it. Only the node that runs a guest speaks of its copies: a series that ends has moved to another node.
+     *
+     * @param now this machine's wall clock
+     */
+    public synchronized String text(Instant now) {
+        if (sources.beats()) {
+            own();
+            cluster();
+            readiness();
+            fencing();
+            backups(now);
+            pool(now);
+            logDisk();
+            certificates(now);
+        }
+        task();
+        copies();
+        return registry.scrape();
+    }
+
+    private void own() {
+        Duration lease = sources.leaseMargin();
+        one("holdfast_lease_margin_seconds", "Time left on this node's lease; 0 if it holds none.", seconds(lease));
+        one("holdfast_guard_margin_seconds",
+                "Time left until the guard kills all guests unless it is fed; 0 if it is not armed.",
+                seconds(sources.guardMargin()));
+        boolean majority = sources.cluster().map(view -> !view.suspended()).orElse(false);
+        // What was read last says nothing of a log that does not answer any more: the lease does.
+        one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's heartbeats.",
+                flag(majority && lease.isPositive()));
+        one("holdfast_frozen", "1 if the log is in doubt and nothing is started.",
+                flag(sources.cluster().map(view -> view.frozen() != null).orElse(false)));
+    }
+
+    private void task() {
+        // Also a node that is no voter says that it is not there.
+        if (sources.beats() || sources.decides()) {
+            one("holdfast_decision_maker", "1 if the decision maker's task runs on this node.", flag(sources.decides()));
+        }
+        gauge("holdfast_log_lag_records", "Records of the log that this node has not read yet.", sources.lag().isPresent()
+                ? Map.of(Tags.of("node", node), sources.lag().getAsLong()) : Map.of());
+    }
+
+    private void certificates(Instant now) {
+        Map<Tags, Double> left = new HashMap<>();
+        sources.certificates().forEach((service, end) ->
+                left.put(Tags.of("node", node, "service", service), seconds(Duration.between(now, end))));
+        gauge("holdfast_certificate_valid_seconds",
+                "How long the certificate of a service is valid; negative once it has expired. Only with access control.", left);
+    }
+
+    private void one(String name, String help, double value) {
+        gauge(name, help, Map.of(Tags.of("node", node), value));
+    }
+
+    private void cluster() {
+        Collection<NodeState> nodes = sources.nodes();
+        Collection<GuestState> guests = sources.guests();
+        tally.know(nodes.stream().map(NodeState::name).toList(), guests.stream().map(GuestState::name).toList());
+        Map<Tags, Integer> states = new HashMap<>();
+        nodes.forEach(each -> Arrays.stream(Liveness.values()).forEach(state ->
+                states.put(Tags.of("node", each.name(), "state", lower(state)), state == each.liveness() ? 1 : 0)));
+        gauge("holdfast_node_state", "1 for the state that the log says the node is in.", states);
+        Map<Tags, Integer> phases = new HashMap<>();
+        Map<Tags, Double> wanted = new HashMap<>();
+        Map<Tags, Double> answering = new HashMap<>();
+        guests.forEach(each -> {
+            String phase = phase(each.phase());
+            PHASES.forEach(name -> phases.put(Tags.of("guest", each.name(), "phase", name), name.equals(phase) ? 1 : 0));
+            wanted.put(Tags.of("guest", each.name()), flag(each.isWanted()));
+            answering.put(Tags.of("guest", each.name()),
+                    flag(each.phase() instanceof GuestPhase.Running running && running.answering()));
+        });
+        gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
+        gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner and not in error.", wanted);
+        gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
+    }
+
+    private void readiness() {
+        Map<Tags, Integer> gaps = new HashMap<>();
+        if (sources.cluster().isPresent() && sources.nodes().stream().anyMatch(each -> each.readiness() != null)) {
+            ClusterState state = sources.cluster().get().with(
+                    new Progress(-1, 0),
+                    sources.nodes().stream().collect(Collectors.toMap(NodeState::name, each -> each)),
+                    sources.guests().stream().collect(Collectors.toMap(GuestState::name, each -> each)));
+            state.guests().keySet().forEach(guest -> gaps.put(Tags.of("guest", guest), 0));
+            FailoverForecast.of(NodeChecks.aged(state, tally.clocks())).forEach(gap -> gaps.put(Tags.of("guest", gap.guest()), 1));
+        }
+        gauge("holdfast_guest_unprotected", "1 if no other node could start the guest after the loss of its node.", gaps);
+    }
+
+    private void fencing() {
+        Map<Tags, Double> levels = new HashMap<>();
+        sources.cluster().map(ClusterView::settings).map(ClusterSettings::fencing).ifPresent(set -> sources.nodes().forEach(each ->
+                set.levelsOf(each.name()).forEach(level -> levels.put(
+                        Tags.of("node", each.name(), "level", level.name()),
+                        flag(FenceFindings.works(each.name(), NodeFencing.of(each).level(level)))))));
+        gauge("holdfast_fence_level_ok", "1 if the fence level is tested, and another node last read its power as on.", levels);
+        Map<Tags, Double> silences = new HashMap<>();
+        Map<String, Duration> longest = tally.silences().all();
+        sources.nodes().stream()
+                .map(NodeState::name)
+                .filter(longest::containsKey)
+                .forEach(name -> silences.put(Tags.of("node", name), seconds(longest.get(name))));
+        gauge("holdfast_silence_max_seconds", "Longest silence on a moving log that the node came back from, in the last 24 h.", silences);
+    }
+
+    private void backups(Instant now) {
+        Collection<GuestState> guests = sources.guests();
+        BackupMetrics.ALL.forEach(metric -> gauge(metric.name(), metric.help(), metric.of(guests, now)));
+    }
+
+    private static String phase(GuestPhase phase) {
+        return switch (phase) {
+            case GuestPhase.Idle idle -> "idle";
+            case GuestPhase.Promoting promoting -> "promoting";
+            case GuestPhase.Promoted promoted -> "promoted";
+            case GuestPhase.Starting starting -> "starting";
+            case GuestPhase.Running running -> "running";
+            case GuestPhase.Stopping stopping -> "stopping";
+            case GuestPhase.Handing handing -> "handing";
+            case GuestPhase.Errored errored -> "errored";
+        };
+    }
+
+    private void copies() {
+        List<CopyStatus> copies = sources.copies();
+        Map<String, Integer> dropped = new HashMap<>();
+        sources.guests().forEach(guest -> dropped.put(guest.name(), guest.replication().dropped()));
+        perTarget(copies, Family.Kind.GAUGE, "age_seconds", "Age of the newest copy at the target, on the owner's clock.",
+                copy -> copy.age().map(Metrics::seconds).orElse(null));
+        perTarget(copies, Family.Kind.GAUGE, "last_transfer_bytes", "Bytes sent by the last transfer that arrived.",
+                copy -> copy.age().isPresent() ? copy.bytes() : null);
+        perTarget(copies, Family.Kind.GAUGE, "last_transfer_seconds", "Time taken by the last transfer that arrived.",
+                copy -> copy.age().isPresent() ? seconds(copy.took()) : null);
+        perTarget(copies, Family.Kind.GAUGE, "transfer_bytes", "Bytes sent so far by the transfer under way.",
+                copy -> copy.underWay().isPresent() ? copy.underWay().getAsLong() : null);
+        perTarget(copies, Family.Kind.GAUGE, "consecutive_failures",
+                "Failed transfers since the last that arrived, plus snapshots dropped in a row.",
+                copy -> copy.failures() + dropped.getOrDefault(copy.guest(), 0));
+        perTarget(copies, Family.Kind.GAUGE, "paused", "1 if a person paused the guest's replication.",
+                copy -> flag(copy.paused()));
+        perTarget(copies, Family.Kind.COUNTER, "bytes_total", "Bytes sent in this run by transfers that arrived.",
+                CopyStatus::allBytes);
+        perTarget(copies, Family.Kind.COUNTER, "failures_total", "Failed transfers in this run.", CopyStatus::allFailures);
+        Map<Tags, Double> best = new HashMap<>();
+        copies.forEach(copy -> copy.age().ifPresent(
+                age -> best.merge(Tags.of("guest", copy.guest(), "node", node), seconds(age), Math::min)));
+        gauge("holdfast_replication_rpo_seconds",
+                "Data loss window if this node failed now: the age of the newest replica.", best);
+    }
+
+    private void perTarget(
+            List<CopyStatus> copies, Family.Kind kind, String name, String help, Function<CopyStatus, Number> value) {
+        Map<Tags, Number> values = new HashMap<>();
+        copies.forEach(copy -> {
+            Number known = value.apply(copy);
+            if (known != null) {
+                values.put(Tags.of("guest", copy.guest(), "node", node, "target", copy.target()), known);
+            }
+        });
+        family(kind, "holdfast_replication_" + name, help).set(values);
+    }
+
+    private void pool(Instant now) {
+        PoolHealth pool = sources.pool();
+        Tags tags = pool == null ? Tags.empty() : Tags.of("node", node, "pool", pool.pool());
+        ofPool(pool, tags, "size_bytes", "Size of the node's pool.", PoolHealth::sizeBytes);
+        ofPool(pool, tags, "used_bytes", "Used space in the node's pool.", PoolHealth::usedBytes);
+        ofPool(pool, tags, "errors", "Errors of devices and data since they were cleared.", PoolHealth::errors);
+        ofPool(pool, tags, "scrub_age_seconds", "Time since the last complete scrub, on this machine's wall clock.",
+                found -> found.scrubbedAt() == null ? null : seconds(Duration.between(found.scrubbedAt(), now)));
+        Map<Tags, Integer> states = new HashMap<>();
+        if (pool != null) {
+            Arrays.stream(PoolState.values())
+                    .forEach(state -> states.put(tags.and("state", lower(state)), state == pool.state() ? 1 : 0));
+        }
+        gauge("holdfast_pool_state", "1 for the state that the pool is in.", states);
+    }
+
+    private void logDisk() {
+        Optional<LogDiskWatch.Room> disk = sources.logDisk();
+        Tags tags = Tags.of("node", node);
+        gauge("holdfast_log_disk_size_bytes", "Size of the log's disk.",
+                disk.map(room -> Map.of(tags, room.size())).orElse(Map.of()));
+        gauge("holdfast_log_disk_free_bytes", "Free space on the log's disk.",
+                disk.map(room -> Map.of(tags, room.free())).orElse(Map.of()));
+    }
+
+    private void ofPool(PoolHealth pool, Tags tags, String name, String help, Function<PoolHealth, Number> value) {
+        Number known = pool == null ? null : value.apply(pool);
+        gauge("holdfast_pool_" + name, help, known == null ? Map.of() : Map.of(tags, known));
+    }
+
+    private void gauge(String name, String help, Map<Tags, ? extends Number> values) {
+        family(Family.Kind.GAUGE, name, help).set(values);
+    }
+
+    private Family family(Family.Kind kind, String name, String help) {
+        return families.computeIfAbsent(name, made -> new Family(registry, kind, name, help));
+    }
+
+    private static String lower(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static double flag(boolean is) {
+        return is ? 1 : 0;
+    }
+
+    private static double seconds(Duration duration) {
+        return duration.toNanos() / 1e9;
+    }
+
+    @Override
+    public void close() {
+        collections.close();
+    }
+}

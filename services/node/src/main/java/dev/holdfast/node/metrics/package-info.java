@@ -1,0 +1,2 @@
+/** The metrics of a node. */
+package dev.holdfast.node.metrics;

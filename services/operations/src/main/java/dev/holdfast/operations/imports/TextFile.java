@@ -1,0 +1,63 @@
+package dev.holdfast.operations.imports;
+
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Text as people have it: in UTF-8, UTF-16 or Latin-1, with a byte order mark or without. */
+public final class TextFile {
+
+    /** Real ones have some kilobytes. */
+    private static final int MOST_BYTES = 8 << 20;
+    private static final Pattern DECLARED = Pattern.compile("\\A\\s*<\\?xml[^>]*encoding\\s*=\\s*[\"']([A-Za-z0-9._-]+)[\"']");
+
+    private TextFile() {}
+
+    /** @throws Failure if it cannot be read, or is no description of anything */
+    public static String read(Path file) {
+        try (var in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MOST_BYTES + 1);
+            if (bytes.length > MOST_BYTES) {
+                throw Failure.badInput(file + ": larger than " + (MOST_BYTES >> 20) + " MiB, the limit for a machine description");
+            }
+            return decode(bytes);
+        } catch (IOException unreadable) {
+            throw Failure.badInput(file + ": cannot be read: " + Reason.of(unreadable));
+        }
+    }
+
+    public static String decode(byte[] bytes) {
+        String text = new String(bytes, charsetOf(bytes));
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    private static Charset charsetOf(byte[] bytes) {
+        if (bytes.length >= 2 && (bytes[0] & 0xff) == 0xff && (bytes[1] & 0xff) == 0xfe) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (bytes.length >= 2 && (bytes[0] & 0xff) == 0xfe && (bytes[1] & 0xff) == 0xff) {
+            return StandardCharsets.UTF_16BE;
+        }
+        try {
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            return StandardCharsets.UTF_8;
+        } catch (CharacterCodingException older) {
+            return declared(bytes);
+        }
+    }
+
+    /** What the first line of XML says, else the code page of Western Europe. */
+    private static Charset declared(byte[] bytes) {
+        Matcher line = DECLARED.matcher(new String(bytes, 0, Math.min(bytes.length, 200), StandardCharsets.ISO_8859_1));
+        boolean known = line.find() && Charset.isSupported(line.group(1)) && !line.group(1).toUpperCase().startsWith("UTF");
+        return known ? Charset.forName(line.group(1)) : Charset.forName("windows-1252");
+    }
+}

@@ -1,0 +1,40 @@
+package dev.holdfast.operations.local;
+
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.InvalidConfig;
+import dev.holdfast.cluster.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The node that the unit of the package runs on this machine: its folder says which cluster it belongs to. */
+public final class NodeHere {
+
+    public static final Path FOLDERS = Path.of("/var/lib/holdfast");
+
+    private NodeHere() {}
+
+    /** Empty if there is none, or more than one. */
+    public static Optional<NodeConfig> find() {
+        return in(FOLDERS);
+    }
+
+    public static Optional<NodeConfig> in(Path folders) {
+        NodeConfig only = null;
+        try (DirectoryStream<Path> nodes = Files.newDirectoryStream(
+                folders, node -> Files.isReadable(node.resolve("node.yaml")))) {
+            for (Path node : nodes) {
+                if (only != null) {
+                    return Optional.empty();
+                }
+                only = ConfigFile.readNode(node.resolve("node.yaml"));
+            }
+        } catch (IOException | InvalidConfig none) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(only).filter(node -> node.cluster().reach() instanceof Addresses);
+    }
+}

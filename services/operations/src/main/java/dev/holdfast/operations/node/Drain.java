@@ -1,0 +1,84 @@
+package dev.holdfast.operations.node;
+
+import dev.holdfast.core.decide.membership.Departure;
+import dev.holdfast.core.event.PlainReason;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.Operator;
+import dev.holdfast.view.read.StateReader;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says that a node is to be stopped, and waits until none of its guests needs it any more. */
+public final class Drain {
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+
+    private final ClusterAccess access;
+    private final Operator operator;
+    private final Consumer<String> progress;
+
+    public Drain(ClusterAccess access, Operator operator, Consumer<String> progress) {
+        this.access = access;
+        this.operator = operator;
+        this.progress = progress;
+    }
+
+    /**
+     * Asks and waits. A node that is not live has nothing to give away in an orderly way, which is not an error.
+     *
+     * @param leaving what is asked of the node
+     * @param moving how long its guests may take, beside the time that they have to stop by their specifications
+     * @throws Failure if guests are still there after that time, with what they wait for
+     */
+    public void run(OperatorCommand.NodeRequest leaving, Duration moving) {
+        String node = leaving.node();
+        if (!state().node(node).isLive()) {
+            progress.accept(node + " is not live, so its guests cannot be moved by a switchover");
+            return;
+        }
+        Operator.Answer answer = operator.ask(leaving);
+        if (!answer.accepted()) {
+            throw Failure.failed("refused: " + answer.text());
+        }
+        progress.accept(answer.text());
+        Duration within = moving.plus(longestStop(node));
+        if (!Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS)) {
+            throw Failure.failed("guests still on " + node + " after " + within.toSeconds() + " s: "
+                    + holding(node).stream().map(Drain::reason).collect(Collectors.joining("; "))
+                    + ". The node keeps running but accepts no guests. To stop it with its guests, use 'node stop --no-drain'");
+        }
+    }
+
+    private Duration longestStop(String node) {
+        return holding(node).stream()
+                .map(guest -> guest.spec().stopGrace())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    private List<GuestState> holding(String node) {
+        ClusterState state = state();
+        // One that is on its way to the node arrives first, and then leaves again.
+        Stream<GuestState> arriving = state.guests().values().stream().filter(guest -> node.equals(guest.destination()));
+        return Stream.concat(Departure.holding(state, node).stream(), arriving).distinct().toList();
+    }
+
+    private ClusterState state() {
+        return new StateReader(access).read()
+                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"))
+                .state();
+    }
+
+    private static String reason(GuestState guest) {
+        return guest.name() + (guest.waiting() == null ? "" : " (" + PlainReason.of(guest.waiting().reason()) + ")");
+    }
+}

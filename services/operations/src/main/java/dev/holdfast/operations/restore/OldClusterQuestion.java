@@ -1,0 +1,31 @@
+package dev.holdfast.operations.restore;
+
+import dev.holdfast.core.message.PlainText;
+import dev.holdfast.view.Failure;
+import java.io.Console;
+import java.util.List;
+
+/**
+ * Asks whether the machines of the cluster that made a backup are gone for good. Their silence does not prove that.
+ *
+ * @param confirmed whether the command line has said so
+ */
+public record OldClusterQuestion(boolean confirmed) {
+
+    /** Returns only if the answer is yes. */
+    public void require(List<String> clusters) {
+        if (confirmed) {
+            return;
+        }
+        String danger = "These backups are from the cluster " + PlainText.line(String.join(", ", clusters))
+                + ". Nothing of it answers from here, but it may only be cut off. If it runs again, each guest runs twice.";
+        Console console = System.console();
+        if (console == null || !console.isTerminal()) {
+            throw Failure.failed(danger + " If its machines are gone for good, add --old-cluster-is-gone");
+        }
+        String answer = console.readLine("%s%nAre its machines gone for good? Type 'gone' to go on: ", danger);
+        if (answer == null || !answer.strip().equalsIgnoreCase("gone")) {
+            throw Failure.failed("not confirmed. Nothing was restored");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.holdfast.operations.restore;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.view.Failure;
+import java.util.Optional;
+
+/** What a restore needs of a cluster. */
+public interface RestoreCluster {
+
+    ClusterState state();
+
+    /** Throws a {@link Failure} if it is refused. */
+    void declare(GuestSpec spec);
+
+    /** Whether it was accepted. */
+    boolean ask(OperatorCommand.Request request);
+
+    /** Adds a guest, waits until it has started on the node that has its data, and then allows its other nodes. */
+    void startFirst(GuestSpec spec);
+
+    default Optional<GuestState> guest(String name) {
+        return Optional.ofNullable(state().guests().get(name));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.holdfast.operations.restore;
+
+import dev.holdfast.operations.imports.Trees;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A new folder with mode 700 that is deleted when it is closed, and after Ctrl-C. */
+public final class Scratch implements AutoCloseable {
+
+    private final Path folder;
+    private final Thread atExit = new Thread(this::delete, "delete-scratch");
+
+    public Scratch(Path parent) throws IOException {
+        this.folder = Files.createTempDirectory(parent, ".holdfast-incomplete-");
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
+    @Override
+    public void close() {
+        delete();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException ending) {
+            // This process is ending, and runs it.
+        }
+    }
+
+    private synchronized void delete() {
+        try {
+            if (Files.exists(folder)) {
+                Trees.delete(folder);
+            }
+        } catch (IOException left) {
+            throw new UncheckedIOException(folder + " cannot be deleted", left);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.holdfast.operations.terminal;
+
+import dev.holdfast.qemu.monitor.MachineSockets;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a virtual machine of this host by its QEMU, wherever the folder of its node is. */
+public final class RunningMachine {
+
+    private static final String SERIAL = "unix:";
+
+    private RunningMachine() {}
+
+    /** Where it is spoken with; empty if it does not run here. */
+    public static Optional<MachineSockets> find(String guest) {
+        try (Stream<Path> all = Files.list(Path.of("/proc"))) {
+            return all.filter(each -> Character.isDigit(each.getFileName().toString().charAt(0)))
+                    .flatMap(each -> socketsOf(each, guest).stream())
+                    .findFirst();
+        } catch (IOException noProc) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<MachineSockets> socketsOf(Path process, String guest) {
+        try {
+            List<String> words = List.of(Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1).split("\0"));
+            int serial = words.indexOf("-serial");
+            boolean isIt = serial > 0 && words.stream().anyMatch(word -> word.startsWith("guest=" + guest + ",process=vm-"));
+            if (isIt) {
+                String socket = words.get(serial + 1);
+                return Optional.of(new MachineSockets(
+                        Path.of(socket.substring(SERIAL.length(), socket.indexOf(",server")).replace(",,", ",")).getParent()));
+            }
+        } catch (IOException ended) {
+            // Between the list and this.
+        }
+        return Optional.empty();
+    }
+}

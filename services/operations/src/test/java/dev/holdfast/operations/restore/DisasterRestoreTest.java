@@ -1,0 +1,144 @@
+package dev.holdfast.operations.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.view.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Guests of a cluster that is gone come back in a new one. */
+class DisasterRestoreTest {
+
+    private static final Choice.Wish NEWEST = new Choice.Wish(null, null);
+    private static final GuestSpec SHOP = SmallCluster.shop("address: 127.81.100.1");
+
+    @TempDir
+    private Path folder;
+
+    private SmallCluster cluster;
+    /** The present node b has the address of the old one. */
+    private final Set<String> answering = new HashSet<>(Set.of("127.80.0.2"));
+
+    @BeforeEach
+    void anEmptyCluster() throws IOException {
+        cluster = new SmallCluster(folder);
+    }
+
+    private DisasterRestores comebacks(boolean confirmed, Map<String, GuestSpec> saved) {
+        return new DisasterRestores(
+                new DisasterRestore(cluster.site(), "safe", List.of(), place -> answering.contains(place.host())),
+                cluster.screen(),
+                (guest, wish) ->
+                        SmallCluster.backup(wish.id() == null ? "id" + cluster.fetches : wish.id(), saved.get(guest)),
+                clusters -> {
+                    if (!confirmed) {
+                        throw new CancellationException(clusters.toString());
+                    }
+                });
+    }
+
+    @Test
+    void aGuestRunsAgainWithoutWhatTheNewClusterLacksAndItsBackupsGoOn() throws Exception {
+        GuestSpec saved = SmallCluster.shop("volume: zfs\nnodes: {allowed: [a, x]}\nreplication: {targets: [a, x]}");
+
+        assertThat(comebacks(true, Map.of("shop", saved)).all(List.of("shop"), NEWEST, false))
+                .as("" + cluster.said)
+                .isEqualTo(ExitCode.OK);
+
+        GuestSpec spec = cluster.guest("shop").orElseThrow().spec();
+        assertThat(cluster.row("shop")).hasContent("id0");
+        assertThat(spec.backup().to()).isEqualTo("safe");
+        assertThat(spec.volume()).isEqualTo(VolumeKind.ANY);
+        assertThat(spec.nodes().allowed()).isEmpty();
+        assertThat(cluster.said.toString()).contains("nodes that this cluster lacks", "volume: zfs");
+    }
+
+    @Test
+    void nothingIsRestoredWithoutAnAnswerOrWhileAnOldNodeOrGuestAnswers() {
+        assertThatThrownBy(() -> comebacks(false, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessage("[old]");
+        answering.add("127.81.100.1");
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).all(List.of("shop"), NEWEST, false))
+                .hasMessageContaining("guest shop answers at 127.81.100.1:5432");
+        answering.add("127.81.0.1");
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessageContaining("old node a answers")
+                .hasMessageNotContaining("old node b");
+        assertThat(cluster.fetches).isZero();
+    }
+
+    @Test
+    void anOldNodeThatWakesDuringTheRestoreKeepsTheGuestFromStarting() {
+        cluster.atChange = () -> answering.add("127.81.0.1");
+
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessageContaining("is not gone");
+        assertThat(cluster.state().guests()).isEmpty();
+    }
+
+    @Test
+    void aCutAfterTheFirstStartGoesOnAndDoesNotTakeTheGuestForItsOldSelf() throws Exception {
+        AtomicInteger left = new AtomicInteger(3);
+        cluster.atChange = () -> {
+            if (left.decrementAndGet() == 0) {
+                throw new CancellationException();
+            }
+        };
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .isInstanceOf(CancellationException.class);
+        answering.add("127.81.100.1");
+
+        comebacks(false, Map.of("shop", SHOP)).one("shop", NEWEST, false);
+
+        assertThat(cluster.fetches).isOne();
+        assertThat(cluster.guest("shop").orElseThrow().spec().nodes().allowed()).isEmpty();
+        assertThatThrownBy(() -> comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, false))
+                .hasMessageContaining("shop exists");
+    }
+
+    @Test
+    void aMissingPasswordFileIsNamedAndHoldsUpNoOtherGuest() throws Exception {
+        GuestSpec lab = SmallCluster.spec(
+                "name: lab\ncommand: [/bin/lab]\nport: 80\nprobe: {kind: tcp}\nenvironment: {P: 'secret-file:" + folder
+                        + "/none'}");
+
+        int code = comebacks(true, Map.of("shop", SHOP, "lab", lab)).all(List.of("lab", "shop"), NEWEST, false);
+
+        assertThat(code).isEqualTo(ExitCode.FAILED);
+        assertThat(cluster.said.toString())
+                .contains("lab reads passwords from " + folder + "/none", "not restored: lab");
+        assertThat(cluster.state().guests()).containsOnlyKeys("shop");
+    }
+
+    @Test
+    void aCheckChangesNothingAndAsksNothing() throws Exception {
+        comebacks(false, Map.of("shop", SHOP)).one("shop", NEWEST, true);
+
+        assertThat(cluster.said.toString()).contains("shop would start on a");
+        assertThat(cluster.fetches).isZero();
+    }
+
+    @Test
+    void aPlaceAnswersWhileItTakesConnections() throws IOException {
+        OldCluster.Place place;
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            place = new OldCluster.Place("guest", server.getInetAddress().getHostAddress(), server.getLocalPort());
+            assertThat(OldCluster.connects(place)).isTrue();
+        }
+        assertThat(OldCluster.connects(place)).isFalse();
+    }
+}

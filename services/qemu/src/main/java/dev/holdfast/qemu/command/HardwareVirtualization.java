@@ -1,0 +1,83 @@
+package dev.holdfast.qemu.command;
+
+import dev.holdfast.host.lookup.Lack;
+import dev.holdfast.host.lookup.Lookups;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** Whether this node's processor executes machines at full speed. */
+public final class HardwareVirtualization {
+
+    private static final Path DEVICE = Path.of("/dev/kvm");
+    private static final int OPENS_WITHIN_SECONDS = 3;
+
+    /**
+     * Intel's VT-x and AMD's SVM, as Linux names them in /proc/cpuinfo. Some clouds offer the device without either: QEMU starts,
+     * and a machine never gets past its boot loader.
+     */
+    private static final Pattern EXTENSION = Pattern.compile("(?m)^flags\\s*:.*\\b(vmx|svm)\\b");
+
+    private HardwareVirtualization() {}
+
+    /** Opens nothing: that can hang where virtualization is nested badly. */
+    public static boolean isThere() {
+        try {
+            return Files.exists(DEVICE) && isNamedIn(Files.readString(Path.of("/proc/cpuinfo")));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    static boolean isNamedIn(String cpuinfo) {
+        return EXTENSION.matcher(cpuinfo).find();
+    }
+
+    /**
+     * Refuses what is certain to fail.
+     *
+     * @param runAs options of setpriv(1) for the account that the machine runs as; empty for this process's own
+     */
+    static void check(List<String> runAs) throws IOException {
+        check(isThere(), runAs);
+    }
+
+    static void check(List<String> runAs, Lookups lookups) throws IOException {
+        lookups.get(List.of(DEVICE, runAs), List.of(DEVICE), Boolean.class, () -> {
+            check(runAs);
+            return true;
+        });
+    }
+
+    static void check(boolean isThere, List<String> runAs) throws IOException {
+        if (!isThere) {
+            throw new Lack("has no hardware virtualization",
+                    "accelerator: this node has no hardware virtualization (/dev/kvm): switch on VT-x or AMD-V in its BIOS and "
+                    + "load kvm_intel or kvm_amd, or give 'accelerator: emulated', which is ten times slower");
+        }
+        List<String> command = new ArrayList<>(runAs.isEmpty() ? List.of() : List.of("setpriv"));
+        command.addAll(runAs);
+        command.addAll(List.of("/bin/sh", "-c", "exec 3<>" + DEVICE));
+        Process opening = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        try {
+            if (!opening.waitFor(OPENS_WITHIN_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("accelerator: /dev/kvm does not open within %d s: reload kvm_intel or kvm_amd, or give 'accelerator: emulated'"
+                        .formatted(OPENS_WITHIN_SECONDS));
+            }
+            if (opening.exitValue() != 0) {
+                throw new Lack("does not let the machine open /dev/kvm",
+                        "accelerator: /dev/kvm cannot be opened by the account that the machine runs as: add it to the group kvm");
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while checking /dev/kvm", ending);
+        } finally {
+            opening.destroyForcibly();
+        }
+    }
+}

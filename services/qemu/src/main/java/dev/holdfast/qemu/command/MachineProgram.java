@@ -1,0 +1,126 @@
+package dev.holdfast.qemu.command;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.host.network.Tap;
+import dev.holdfast.host.process.Account;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A virtual machine made ready on this node: nothing that would fail is left to be found out by QEMU.
+ *
+ * @param command QEMU and its arguments
+ * @param account whom it runs as; null for the node's own user
+ * @param taps    interfaces that it needs on bridges
+ * @param likeness what another node has to have in common to go on with its memory; null if that is not known
+ * @param missingDiscs files of the discs whose drives stay empty
+ */
+public record MachineProgram(List<String> command, Account account, List<Tap> taps, Likeness likeness, Set<String> missingDiscs) {
+
+    /**
+     * The user and group of a machine whose specification names none: on every node the same, as its disks move between
+     * them. No entry in /etc/passwd is needed; systemd and Debian give this number to nobody.
+     */
+    public static final long USER = 60_999;
+
+    static final String NO_QEMU =
+            "machine: QEMU is not installed on this node: apt install qemu-system-x86 (or your system's package of it)";
+
+    /**
+     * @param live    the guest's live volume
+     * @param address where its forwarded ports are taken
+     * @param machineId id of this node's (virtual) machine
+     * @throws IOException if it cannot run here; says what to do
+     */
+    public static MachineProgram of(GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId)
+            throws IOException {
+        return of(spec, live, address, sockets, machineId, Lookups.fresh());
+    }
+
+    /** The same, with what {@link Prerequisites} has looked up. */
+    public static MachineProgram of(
+            GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId, Lookups lookups) throws IOException {
+        MachineSpec machine = spec.machine();
+        QemuProgram qemu = QemuProgram.require();
+        String type = qemu.type(machine.type(), lookups);
+        Account account = account(spec, lookups);
+        Set<String> missingDiscs = Discs.missing(machine, live, Prerequisites.runAs(account));
+        Disks disks = new Disks(live);
+        disks.prepare(machine);
+        UefiFiles firmware = machine.firmware() == MachineSpec.Firmware.UEFI ? UefiFiles.of(live) : null;
+        renew(sockets.folder());
+        if (account != null && NativeCalls.effectiveUser() == 0) {
+            disks.own(machine, firmware, account.user(), account.group());
+        }
+        Map<Integer, Tap> taps = taps(spec, machineId, account);
+        Map<Integer, String> names = new TreeMap<>();
+        taps.forEach((card, tap) -> names.put(card, tap.name()));
+        QemuCommand command = new QemuCommand(spec.storageName(), machine, new QemuCommand.Here(
+                qemu.path(), type, live, address, sockets, firmware, names), missingDiscs);
+        return new MachineProgram(
+                command.arguments(), account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);
+    }
+
+    private static Likeness likeness(QemuProgram qemu, QemuCommand command) {
+        try {
+            return new Likeness(qemu.likeness(), command.likeness());
+        } catch (IOException unknown) {
+            // It runs all the same, and boots wherever it goes.
+            return null;
+        }
+    }
+
+    /** The command that waits for the machine's memory instead of booting it; see {@link MachineRun}. */
+    public static List<String> awaitingMemory(List<String> command, MachineSockets sockets) {
+        List<String> waiting = new ArrayList<>(command);
+        waiting.addAll(List.of("-incoming", "unix:" + sockets.memory()));
+        return List.copyOf(waiting);
+    }
+
+    static Account account(GuestSpec spec, Lookups lookups) throws IOException {
+        if (spec.runAs() == null && NativeCalls.effectiveUser() != 0) {
+            return null;
+        }
+        Account plain = spec.runAs() == null ? new Account(USER, USER, List.of()) : lookups.account(spec.runAs());
+        List<Long> groups = new ArrayList<>(plain.groups());
+        Path kvm = Path.of("/dev/kvm");
+        if (spec.machine().accelerator() == MachineSpec.Accelerator.KVM && Files.exists(kvm)) {
+            groups.add(((Integer) Files.getAttribute(kvm, "unix:gid")).longValue());
+        }
+        return new Account(plain.user(), plain.group(), groups);
+    }
+
+    private static Map<Integer, Tap> taps(GuestSpec spec, String machineId, Account account) {
+        Map<Integer, Tap> taps = new TreeMap<>();
+        List<MachineNetwork> cards = spec.machine().network();
+        for (int i = 0; i < cards.size(); i++) {
+            if (cards.get(i).bridge() != null) {
+                long user = account == null ? NativeCalls.effectiveUser() : account.user();
+                taps.put(i, new Tap(Tap.name(machineId, spec.name(), i), cards.get(i).bridge(), user));
+            }
+        }
+        return taps;
+    }
+
+    /** Sockets of a machine that was killed stay. */
+    private static void renew(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        try (Stream<Path> left = Files.list(folder)) {
+            for (Path each : left.toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package dev.holdfast.qemu.command;
+
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineDisk.Bus;
+import dev.holdfast.core.guest.MachineDisk.Kind;
+import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The command line of a virtual machine: it follows from the specification and these places alone, so that it is the same
+ * machine on every node. QEMU stays the process that the guard started: no option here lets it go into the background or
+ * change its user, either of which would take the kernel's death signal from it (prctl(2)).
+ *
+ * @param guest   name of the guest
+ * @param machine what it is
+ * @param here    what this node gives it
+ * @param missingDiscs files of the discs that this node cannot read: their drives stay empty
+ * @param mtus    of its bridges on this node, by their names
+ */
+record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs, Map<String, Integer> mtus) {
+
+    QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs) {
+        this(guest, machine, here, missingDiscs, BridgeMtus.of(machine));
+    }
+
+    QemuCommand(String guest, MachineSpec machine, Here here) {
+        this(guest, machine, here, Set.of());
+    }
+
+    /** A controller has as many ports. */
+    private static final int SATA_PORTS = 6;
+
+    /** Slots of network cards: Linux names them by these, whatever else is added to the machine. */
+    private static final int FIRST_CARD_SLOT = 0x12;
+
+    /**
+     * What differs from node to node.
+     *
+     * @param program  QEMU
+     * @param type     versioned type of the machine
+     * @param volume   folder of its disks
+     * @param address  where forwarded ports are taken, IPv4
+     * @param sockets  where it is spoken with
+     * @param firmware code and variables of UEFI; {@code null} for BIOS
+     * @param taps     the interfaces of cards that are on a bridge, by their index
+     */
+    record Here(Path program, String type, Path volume, String address, MachineSockets sockets, UefiFiles firmware,
+                Map<Integer, String> taps) {}
+
+    List<String> arguments() {
+        List<String> all = new ArrayList<>(alike());
+        all.addAll(List.of("-qmp", server("unix:", here.sockets().copies())));
+        return List.copyOf(all);
+    }
+
+    /** What {@link #likeness} is of: memories also move to and from the releases that had no more than this. */
+    private List<String> alike() {
+        List<String> all = new ArrayList<>(List.of(
+                here.program().toString(),
+                "-name", "guest=%s,process=vm-%<s,debug-threads=on".formatted(guest),
+                "-no-user-config", "-nodefaults",
+                "-sandbox", "on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny",
+                "-machine", here.type() + ",accel=" + (isEmulated() ? "tcg" : "kvm"),
+                "-cpu", machine.cpu(),
+                "-smp", "%d,sockets=1,cores=%<d,threads=1".formatted(machine.cpus()),
+                "-m", (machine.memoryBytes() >> 20) + "M",
+                "-rtc", "base=" + (machine.clock() == MachineSpec.HardwareClock.LOCALTIME ? "localtime" : "utc")));
+        firmware(all);
+        disks(all);
+        cards(all);
+        // It says when the system inside has crashed.
+        all.addAll(List.of("-device", "pvpanic-pci"));
+        MachineSockets sockets = here.sockets();
+        if (machine.agent()) {
+            all.addAll(List.of(
+                    "-device", "virtio-serial-pci",
+                    "-chardev", server("socket,id=agent,path=", sockets.agent()),
+                    "-device", "virtserialport,chardev=agent,name=org.qemu.guest_agent.0"));
+        }
+        all.addAll(List.of(
+                "-qmp", server("unix:", sockets.monitor()),
+                "-qmp", server("unix:", sockets.people()),
+                "-serial", server("unix:", sockets.serial()),
+                "-display", "none",
+                "-vga", "std",
+                "-vnc", "unix:" + escaped(sockets.screen()),
+                // A mouse by place, not by movement: over VNC the pointers of both sides would part.
+                "-device", "qemu-xhci", "-device", "usb-tablet"));
+        return List.copyOf(all);
+    }
+
+    /** The machine alone, as a hash: the same on every node that would run the same one. */
+    String likeness() {
+        Map<Integer, String> interfaces = new TreeMap<>();
+        here.taps().keySet().forEach(card -> interfaces.put(card, "tap" + card));
+        Here anywhere = new Here(
+                Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
+                here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
+        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus).alike()));
+    }
+
+    private boolean isEmulated() {
+        return machine.accelerator() == MachineSpec.Accelerator.EMULATED;
+    }
+
+    private void firmware(List<String> all) {
+        if (here.firmware() != null) {
+            all.addAll(List.of(
+                    "-drive", "if=pflash,unit=0,format=raw,readonly=on,file=" + escaped(here.firmware().code()),
+                    "-drive", "if=pflash,unit=1,format=raw,file=" + escaped(here.firmware().variables())));
+        }
+    }
+
+    /** QEMU refuses a virtio drive without a medium, and leaving it out would move the other devices. */
+    private static String emptyDrive(int index, Bus bus) {
+        return "if=none,id=disk%d,%s,readonly=on".formatted(index, bus == Bus.VIRTIO ? "driver=null-co,size=0" : "media=cdrom");
+    }
+
+    private void disks(List<String> all) {
+        if (machine.disks().stream().anyMatch(disk -> disk.bus() == Bus.SCSI)) {
+            all.addAll(List.of("-device", "virtio-scsi-pci,id=scsi"));
+        }
+        int sata = 0;
+        for (int i = 0; i < machine.disks().size(); i++) {
+            MachineDisk disk = machine.disks().get(i);
+            boolean disc = disk.kind() == Kind.CDROM;
+            // The format is always said: QEMU would guess it by what the machine itself wrote into the first block.
+            all.addAll(List.of("-drive", disc && missingDiscs.contains(disk.file()) ? emptyDrive(i, disk.bus())
+                    : "if=none,id=disk%d,format=raw,file=%s,%s".formatted(
+                    i, escaped(here.volume().resolve(disk.file())),
+                    disc ? "readonly=on" : "cache=writeback,aio=threads,discard=unmap")));
+            if (disk.bus() == Bus.SATA && sata % SATA_PORTS == 0) {
+                all.addAll(List.of("-device", "ich9-ahci,id=sata" + sata / SATA_PORTS));
+            }
+            String device = switch (disk.bus()) {
+                case VIRTIO -> "virtio-blk-pci";
+                case SCSI -> (disc ? "scsi-cd" : "scsi-hd") + ",bus=scsi.0";
+                case SATA -> (disc ? "ide-cd" : "ide-hd") + ",bus=sata%d.%d".formatted(sata / SATA_PORTS, sata++ % SATA_PORTS);
+            };
+            all.addAll(List.of("-device", "%s,drive=disk%d,bootindex=%d".formatted(device, i, i + 1)));
+        }
+    }
+
+    private void cards(List<String> all) {
+        for (int i = 0; i < machine.network().size(); i++) {
+            MachineNetwork card = machine.network().get(i);
+            all.addAll(List.of("-netdev", card.bridge() == null
+                    ? "user,id=net%d,%s".formatted(i, forwarded(card))
+                    : "tap,id=net%d,ifname=%s,script=no,downscript=no".formatted(i, here.taps().get(i))));
+            String model = switch (card.model()) {
+                case VIRTIO -> "virtio-net-pci" + hostMtu(card);
+                case E1000E -> "e1000e";
+                case E1000 -> "e1000";
+            };
+            // Without a file to boot from the network, which is a package of its own.
+            all.addAll(List.of("-device", "%s,netdev=net%d,mac=%s,addr=0x%x,romfile="
+                    .formatted(model, i, card.mac() == null ? mac(guest, i) : card.mac(), FIRST_CARD_SLOT + i)));
+        }
+    }
+
+    /** Nothing for the usual one, so that such a machine's memory moves to and from older releases. */
+    private String hostMtu(MachineNetwork card) {
+        int mtu = card.bridge() == null ? BridgeMtus.USUAL : mtus.get(card.bridge());
+        return mtu == BridgeMtus.USUAL ? "" : ",host_mtu=" + mtu;
+    }
+
+    /** Restricted: the machine would otherwise reach what listens on the node's loopback, its broker among it. */
+    private String forwarded(MachineNetwork card) {
+        StringBuilder ports = new StringBuilder("restrict=on");
+        card.forward().forEach((outside, inside) ->
+                ports.append(",hostfwd=tcp:%s:%s-:%d".formatted(here.address(), outside, inside)));
+        return ports.toString();
+    }
+
+    /** Of a card that has none in the specification: the same on every node, and another for every guest. */
+    static String mac(String guest, int card) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256")
+                    .digest((guest + "/" + card).getBytes(StandardCharsets.UTF_8));
+            return "52:54:00:%02x:%02x:%02x".formatted(hash[0], hash[1], hash[2]);
+        } catch (NoSuchAlgorithmException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
+    }
+
+    private static String server(String prefix, Path socket) {
+        return prefix + escaped(socket) + ",server=on,wait=off";
+    }
+
+    /** A comma ends a value, two are one in it. */
+    private static String escaped(Path path) {
+        return path.toString().replace(",", ",,");
+    }
+}

@@ -1,0 +1,123 @@
+package dev.holdfast.qemu.command;
+
+import dev.holdfast.host.lookup.Lack;
+import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.host.process.Deadline;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The QEMU of this node, and which types of machines it knows. */
+public final class QemuProgram {
+
+    private static final String NAME = "qemu-system-x86_64";
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
+
+    /** {@code q35   Standard PC (Q35 + ICH9, 2009) (alias of pc-q35-7.2)}: the newest of its kind. */
+    private static final Pattern NEWEST = Pattern.compile("(?m)^q35 .*\\(alias of (pc-q35-[^)]+)\\)");
+
+    private static final Pattern PROCESSOR = Pattern.compile("(vendor_id|cpu family|model|stepping|flags)\\s*:");
+
+    private final Path program;
+
+    private QemuProgram(Path program) {
+        this.program = program;
+    }
+
+    /** Empty if it is not installed. */
+    public static Optional<QemuProgram> find() {
+        String path = System.getenv("PATH");
+        return List.of((path == null ? "/usr/bin" : path).split(File.pathSeparator)).stream()
+                .map(folder -> Path.of(folder, NAME))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .map(QemuProgram::new);
+    }
+
+    static QemuProgram require() throws Lack {
+        return find().orElseThrow(() -> new Lack("has no QEMU", MachineProgram.NO_QEMU));
+    }
+
+    public Path path() {
+        return program;
+    }
+
+    /**
+     * The versioned type to be used for a machine.
+     *
+     * @param wanted {@code null} for the newest
+     * @throws IOException if this QEMU does not know it
+     */
+    String type(String wanted) throws IOException {
+        return type(wanted, Lookups.fresh());
+    }
+
+    String type(String wanted, Lookups lookups) throws IOException {
+        String known = lookups.get(program, List.of(program), String.class, this::types);
+        if (wanted == null) {
+            Matcher newest = NEWEST.matcher(known);
+            if (newest.find()) {
+                return newest.group(1);
+            }
+            throw new Lack("has a QEMU without a default q35 type",
+                    "type: 'qemu-system-x86_64 -machine help' shows no default q35 version: set one, for example pc-q35-7.2");
+        }
+        if (Pattern.compile("(?m)^" + Pattern.quote(wanted) + " ").matcher(known).find()) {
+            return wanted;
+        }
+        throw new Lack("has a QEMU that does not know " + wanted,
+                "type: the QEMU of this node does not know %s: update it, or leave this node out with 'nodes'".formatted(wanted));
+    }
+
+    /**
+     * This node as {@link Likeness#host}. The kernel is part of it, as it decides what machines see of the processor.
+     *
+     * @throws IOException if that cannot be found out
+     */
+    public String likeness() throws IOException {
+        String processor;
+        try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"), StandardCharsets.ISO_8859_1)) {
+            processor = lines.filter(line -> PROCESSOR.matcher(line).lookingAt()).distinct().sorted()
+                    .collect(Collectors.joining("\n"));
+        }
+        return Likeness.hash(String.join("\n",
+                answer("--version"), Files.readString(Path.of("/proc/sys/kernel/osrelease")), processor));
+    }
+
+    private String types() throws IOException {
+        return answer("-machine", "help");
+    }
+
+    private String answer(String... question) throws IOException {
+        List<String> command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(List.of(question));
+        try {
+            return new Deadline("qemu-question").call(() -> {
+                Process asked = new ProcessBuilder(command)
+                        .redirectErrorStream(true).start();
+                try (var said = asked.getInputStream()) {
+                    return new String(said.readAllBytes(), StandardCharsets.UTF_8);
+                } finally {
+                    asked.destroyForcibly();
+                }
+            }, ANSWERS_WITHIN);
+        } catch (TimeoutException | ExecutionException failed) {
+            throw new IOException("'" + String.join(" ", command) + "' does not answer: " + failed.getMessage(), failed);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while QEMU was asked", ending);
+        }
+    }
+}

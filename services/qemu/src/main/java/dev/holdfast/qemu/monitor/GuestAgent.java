@@ -1,0 +1,148 @@
+package dev.holdfast.qemu.monitor;
+
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Asks qemu-guest-agent in a virtual machine. Each question has a connection of its own: QEMU serves one client at a time, and
+ * several services of this node ask.
+ */
+public final class GuestAgent {
+
+    /** An agent that is there says that at once. */
+    private static final Duration STATUS_WITHIN = Duration.ofSeconds(5);
+
+    private final Path socket;
+
+    /** The agent has answered with an error. */
+    public static final class Refused extends IOException {
+        private Refused(String reason) {
+            super("guest agent: " + reason);
+        }
+    }
+
+    public GuestAgent(MachineSockets sockets) {
+        this.socket = sockets.agent();
+    }
+
+    /**
+     * Returns once it has answered. An agent that is not there is silent, so this may wait until the thread is interrupted.
+     *
+     * @throws IOException if it is certain that it does not answer
+     */
+    public void ping() throws IOException {
+        ask("guest-ping");
+    }
+
+    /** Has the machine's file systems written and held, within that time; nothing is held if this fails. */
+    public void freeze(Duration within) throws IOException {
+        freeze(within, () -> { });
+    }
+
+    /** @param begins is run when the agent has shown that it is there, right before it is told to freeze */
+    public void freeze(Duration within, Runnable begins) throws IOException {
+        // An agent that does not answer is told nothing more: it would do that whenever it wakes, and nobody would release them.
+        thawIfFrozen(within.compareTo(STATUS_WITHIN) < 0 ? within : STATUS_WITHIN);
+        begins.run();
+        try {
+            within(within, () -> ask("guest-fsfreeze-freeze"));
+        } catch (IOException failed) {
+            // It may have got as far as that.
+            thaw(within);
+            throw failed;
+        }
+    }
+
+    /** Thaws file systems that were left frozen. */
+    public void thawIfFrozen(Duration within) throws IOException {
+        within(within, () -> {
+            if (ask("guest-fsfreeze-status").line().contains("frozen")) {
+                ask("guest-fsfreeze-thaw");
+            }
+        });
+    }
+
+    /** Lets them be written again. */
+    public void thaw(Duration within) throws IOException {
+        within(within, () -> ask("guest-fsfreeze-thaw"));
+    }
+
+    /** The machine goes on after it stood still: releases what somebody held before that, and sets its clock. */
+    public void wake(InstantSource clock, Duration within) throws IOException {
+        within(within, () -> {
+            ask("guest-fsfreeze-thaw");
+            try {
+                Instant now = clock.instant();
+                ask("guest-set-time", "{\"time\":%d%09d}".formatted(now.getEpochSecond(), now.getNano()));
+            } catch (IOException withoutHwclock) {
+                // An agent on Linux wants that program for it, which small systems do not have.
+                ask("guest-exec", "{\"path\":\"date\",\"arg\":[\"-s\",\"@%d\"]}".formatted(clock.instant().getEpochSecond()));
+            }
+        });
+    }
+
+    private QemuMessage ask(String command) throws IOException {
+        return ask(command, "{}");
+    }
+
+    private QemuMessage ask(String command, String arguments) throws IOException {
+        try (LineSocket agent = new LineSocket(socket)) {
+            // Answers to whoever asked before may still be on their way: the number tells which is the first of ours.
+            int number = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+            agent.write("{\"execute\":\"guest-sync\",\"arguments\":{\"id\":%d}}\n{\"execute\":\"%s\",\"arguments\":%s}"
+                    .formatted(number, command, arguments));
+            while (!next(agent).line().contains(Integer.toString(number))) {
+                // Another's.
+            }
+            QemuMessage answer = next(agent);
+            if (answer.error().isPresent()) {
+                throw new Refused(answer.error().get());
+            }
+            return answer;
+        } catch (ClosedByInterruptException late) {
+            throw new IOException("the guest agent does not answer: is qemu-guest-agent installed and running in it?", late);
+        }
+    }
+
+    private static QemuMessage next(LineSocket agent) throws IOException {
+        QemuMessage message = agent.read();
+        if (message == null) {
+            throw new IOException("the machine has ended");
+        }
+        return message;
+    }
+
+    private interface Questions {
+        void ask() throws IOException;
+    }
+
+    /** On a thread of its own: interrupting that closes its socket. */
+    private static void within(Duration limit, Questions questions) throws IOException {
+        IOException[] failure = new IOException[1];
+        Thread asking = Thread.ofVirtual().name("guest-agent").start(() -> {
+            try {
+                questions.ask();
+            } catch (IOException failed) {
+                failure[0] = failed;
+            }
+        });
+        try {
+            if (!asking.join(limit)) {
+                asking.interrupt();
+                asking.join();
+            }
+        } catch (InterruptedException ending) {
+            asking.interrupt();
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the guest agent was asked", ending);
+        }
+        if (failure[0] != null) {
+            throw failure[0];
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.holdfast.qemu.monitor;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.zip.CRC32;
+
+/**
+ * Where a running virtual machine is spoken with. In the node's run folder, never in its volume: that is copied.
+ *
+ * @param folder of these sockets alone
+ */
+public record MachineSockets(Path folder) {
+
+    /** What fits into sun_path with its closing zero (unix(7)). */
+    private static final int LONGEST_PATH = 107;
+
+    private static final int LONGEST_NAME = 16;
+
+    /** Those of a guest of this node. */
+    public static MachineSockets of(Path runFolder, String guest) {
+        return new MachineSockets(runFolder.toAbsolutePath().resolve("vm").resolve(shortName(guest)));
+    }
+
+    private static String shortName(String guest) {
+        if (guest.length() <= LONGEST_NAME) {
+            return guest;
+        }
+        CRC32 sum = new CRC32();
+        sum.update(guest.getBytes(StandardCharsets.UTF_8));
+        // No guest may be called so: an underscore is in no name.
+        return guest.substring(0, LONGEST_NAME - 9) + "_%08x".formatted(sum.getValue());
+    }
+
+    /** QMP, for this node alone: QEMU serves one client at a time on each. */
+    public Path monitor() {
+        return folder.resolve("qmp");
+    }
+
+    /** QMP, for people. */
+    public Path people() {
+        return folder.resolve("qmp2");
+    }
+
+    /** QMP, for whoever copies its disks. Machines that an earlier release started have none. */
+    public Path copies() {
+        return folder.resolve("qmp3");
+    }
+
+    /** The guest agent. */
+    public Path agent() {
+        return folder.resolve("agent");
+    }
+
+    /** Its first serial line. */
+    public Path serial() {
+        return folder.resolve("serial");
+    }
+
+    /** Its screen, by VNC. */
+    public Path screen() {
+        return folder.resolve("vnc");
+    }
+
+    /** Where its memory leaves it, or comes back to it. */
+    public Path memory() {
+        return folder.resolve("memory");
+    }
+
+    /** Whether the kernel takes paths as long as these. */
+    public boolean fit() {
+        return serial().toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_PATH;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.holdfast.qemu.monitor;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** A connection to QEMU's monitor (QMP). Commands are sent and not waited for: what becomes of them are events. */
+public final class Monitor implements Closeable {
+
+    private final LineSocket qemu;
+
+    /** @throws IOException if QEMU is not there, or not yet */
+    public Monitor(MachineSockets sockets) throws IOException {
+        qemu = new LineSocket(sockets.monitor());
+        try {
+            // Its greeting. Until this command every other one is refused.
+            qemu.read();
+            qemu.write("{\"execute\":\"qmp_capabilities\"}");
+            askStatus();
+        } catch (IOException gone) {
+            qemu.close();
+            throw gone;
+        }
+    }
+
+    /** Hands on every event, every refusal, and the answers to what is asked here; returns once it has ended. */
+    public void follow(Consumer<QemuMessage> listener) {
+        try {
+            for (QemuMessage message = qemu.read(); message != null; message = qemu.read()) {
+                if (message.event().isPresent() || message.error().isPresent() || message.text("status").isPresent()
+                        || message.number("rd_bytes").isPresent()) {
+                    listener.accept(message);
+                }
+            }
+        } catch (IOException closed) {
+            // By us, or with the process.
+        }
+    }
+
+    /** Has it say what the machine is doing. */
+    public void askStatus() throws IOException {
+        qemu.write("{\"execute\":\"query-status\"}");
+    }
+
+    /** Has it say how much the machine has read and written. */
+    public void askDiskCounters() throws IOException {
+        qemu.write("{\"execute\":\"query-blockstats\"}");
+    }
+
+    /** Presses the power button. */
+    public void powerButton() throws IOException {
+        qemu.write("{\"execute\":\"system_powerdown\"}");
+    }
+
+    /** Pulls the plug; QEMU writes what it still holds and ends. */
+    public void quit() throws IOException {
+        qemu.write("{\"execute\":\"quit\"}");
+    }
+
+    /**
+     * Has the memory written to a socket while the machine runs; it stands still for the last of it, and from then on. Events of
+     * the kind MIGRATION say how far that is.
+     *
+     * @param socket on which somebody listens
+     */
+    public void saveMemory(Path socket, long bytesPerSecond) throws IOException {
+        tellOfMemory();
+        qemu.write("""
+                {"execute":"migrate-set-parameters","arguments":{"max-bandwidth":%d}}
+                {"execute":"migrate","arguments":{"uri":"unix:%s"}}""".formatted(
+                bytesPerSecond, socket.toString().replace("\\", "\\\\").replace("\"", "\\\"")));
+    }
+
+    /** Has it say, by events of the kind MIGRATION, how far it is with saving or restoring the memory. */
+    public void tellOfMemory() throws IOException {
+        qemu.write("""
+                {"execute":"migrate-set-capabilities","arguments":{"capabilities":[{"capability":"events","state":true}]}}""");
+    }
+
+    /** Ends the saving; the machine runs on. */
+    public void cancelSaving() throws IOException {
+        qemu.write("{\"execute\":\"migrate_cancel\"}");
+    }
+
+    /** Has a machine run on that stands still. */
+    public void goOn() throws IOException {
+        qemu.write("{\"execute\":\"cont\"}");
+    }
+
+    /** Has the network cards tell the switches where they are now: after a boot on another node nobody else does. */
+    public void announce() throws IOException {
+        qemu.write("{\"execute\":\"announce-self\",\"arguments\":{\"initial\":50,\"max\":550,\"rounds\":5,\"step\":100}}");
+    }
+
+    @Override
+    public void close() throws IOException {
+        qemu.close();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.holdfast.qemu.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineDisk.Bus;
+import dev.holdfast.core.guest.MachineDisk.Kind;
+import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineNetwork.Model;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MachineSpec.Accelerator;
+import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.core.guest.MachineSpec.HardwareClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PreparationTest {
+
+    @TempDir
+    private Path volume;
+
+    @Test
+    void anEmptyDiskIsMadeOnceAndGrowsAndNeverShrinks() throws IOException {
+        MachineSpec machine = with(new MachineDisk("new/system.raw", Bus.VIRTIO, Kind.DISK, 10L << 30));
+
+        new Disks(volume).prepare(machine);
+
+        Path disk = volume.resolve("new/system.raw");
+        assertThat(Files.size(disk)).isEqualTo(10L << 30);
+        Files.writeString(disk, "a system");
+        for (long size : new long[] {2 << 20, 1 << 20}) {
+            new Disks(volume).prepare(with(new MachineDisk("new/system.raw", Bus.VIRTIO, Kind.DISK, size)));
+            assertThat(disk).hasSize(2 << 20);
+        }
+        assertThat(Files.readString(disk).substring(0, 9)).isEqualTo("a system\0");
+    }
+
+    @Test
+    void aMissingDiskIsNamedWithWhatToDo() {
+        assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
+                .hasMessageContaining(volume.resolve("system.raw").toString())
+                .hasMessageContaining("guest import");
+    }
+
+    @Test
+    void anImageThatIsNotRawIsRefused() throws IOException {
+        Files.write(volume.resolve("system.raw"), new byte[] {'Q', 'F', 'I', (byte) 0xfb, 0, 0, 0, 3});
+
+        assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
+                .hasMessageContaining("is a qcow2 image").hasMessageContaining("qemu-img convert -f qcow2 -O raw");
+    }
+
+    @Test
+    void aLinkOutOfTheVolumeIsNoDisk() throws IOException {
+        Files.createSymbolicLink(volume.resolve("system.raw"), Path.of("/etc/hostname"));
+
+        assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
+                .hasMessageContaining("is not a file in the guest's data folder");
+    }
+
+    @Test
+    void aMissingBridgeAndTooLittleMemoryAreSaidBeforeTheStart() {
+        MachineSpec bridged = new MachineSpec(64L << 20, 1, "max", null, Firmware.BIOS,
+                List.of(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null)),
+                List.of(new MachineNetwork("no-such-br", Map.of(), null, Model.VIRTIO)), false, HardwareClock.UTC,
+                Accelerator.EMULATED);
+
+        assertThatThrownBy(() -> Prerequisites.bridges(bridged, List.of()))
+                .hasMessageContaining("this node has no bridge 'no-such-br': create it");
+        assertThatThrownBy(() -> Prerequisites.memory(4L << 30, 3L << 30))
+                .hasMessage("memory: the machine needs 4GiB and QEMU some 128MiB more, and this node has 3GiB left: "
+                        + "stop another guest, or give it less");
+    }
+
+    @Test
+    void aDeviceWithoutTheProcessorsExtensionIsNoHardwareVirtualization() {
+        assertThat(HardwareVirtualization.isNamedIn("model name\t: X\nflags\t\t: fpu vme svm lm\n")).isTrue();
+        assertThat(HardwareVirtualization.isNamedIn("flags\t\t: fpu vmx\n")).isTrue();
+        assertThat(HardwareVirtualization.isNamedIn("flags\t\t: fpu hypervisor svm_lock\nvmx flags\t: vnmi\n")).isFalse();
+    }
+
+    @Test
+    void aNodeWithoutKvmSaysWhatToDo() {
+        assertThatThrownBy(() -> HardwareVirtualization.check(false, List.of()))
+                .hasMessageContainingAll("no hardware virtualization (/dev/kvm)", "VT-x or AMD-V", "'accelerator: emulated'");
+    }
+
+    private static MachineSpec with(MachineDisk disk) {
+        return new MachineSpec(64L << 20, 1, "max", null, Firmware.BIOS, List.of(disk), List.of(), false,
+                HardwareClock.UTC, Accelerator.EMULATED);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.holdfast.qemu.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineDisk.Bus;
+import dev.holdfast.core.guest.MachineDisk.Kind;
+import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineNetwork.Model;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MachineSpec.Accelerator;
+import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.core.guest.MachineSpec.HardwareClock;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class QemuCommandTest {
+
+    private static final MachineDisk SYSTEM = new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null);
+
+    @Test
+    void theSameSpecificationIsTheSameMachineOnEveryNode() {
+        MachineSpec spec = new MachineSpec(4L << 30, 2, "Westmere", "pc-q35-7.2", Firmware.BIOS, List.of(SYSTEM),
+                List.of(new MachineNetwork("br0", Map.of(), null, Model.VIRTIO)), true, HardwareClock.UTC, Accelerator.KVM);
+
+        assertThat(String.join(" ", command(spec, "/srv/shop", null))).isEqualTo("/usr/bin/qemu-system-x86_64 "
+                + "-name guest=shop,process=vm-shop,debug-threads=on -no-user-config -nodefaults "
+                + "-sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny "
+                + "-machine pc-q35-7.2,accel=kvm -cpu Westmere -smp 2,sockets=1,cores=2,threads=1 -m 4096M -rtc base=utc "
+                + "-drive if=none,id=disk0,format=raw,file=/srv/shop/system.raw,cache=writeback,aio=threads,discard=unmap "
+                + "-device virtio-blk-pci,drive=disk0,bootindex=1 "
+                + "-netdev tap,id=net0,ifname=tap0,script=no,downscript=no "
+                + "-device virtio-net-pci,netdev=net0,mac=" + QemuCommand.mac("shop", 0) + ",addr=0x12,romfile= "
+                + "-device pvpanic-pci -device virtio-serial-pci -chardev socket,id=agent,path=/run/vm/agent,server=on,wait=off "
+                + "-device virtserialport,chardev=agent,name=org.qemu.guest_agent.0 "
+                + "-qmp unix:/run/vm/qmp,server=on,wait=off -qmp unix:/run/vm/qmp2,server=on,wait=off "
+                + "-serial unix:/run/vm/serial,server=on,wait=off -display none -vga std -vnc unix:/run/vm/vnc "
+                + "-device qemu-xhci -device usb-tablet -qmp unix:/run/vm/qmp3,server=on,wait=off");
+    }
+
+    @Test
+    void aWindowsMachineFromAnotherHypervisorGetsTheDevicesThatItKnows() {
+        MachineSpec spec = new MachineSpec(8L << 30, 4, "host", null, Firmware.UEFI,
+                List.of(new MachineDisk("windows.raw", Bus.SATA, Kind.DISK, null),
+                        new MachineDisk("/srv/iso/virtio,win.iso", Bus.SATA, Kind.CDROM, null),
+                        new MachineDisk("data.raw", Bus.SCSI, Kind.DISK, null)),
+                List.of(new MachineNetwork(null, Map.of("3389", 3389), "52:54:00:00:00:01", Model.E1000E)),
+                false, HardwareClock.LOCALTIME, Accelerator.EMULATED);
+
+        assertThat(command(spec, "/srv/win", new UefiFiles(Path.of("/code"), Path.of("/srv/win/vars"))))
+                .contains("base=localtime", "pc-q35-7.2,accel=tcg",
+                        "if=pflash,unit=0,format=raw,readonly=on,file=/code", "if=pflash,unit=1,format=raw,file=/srv/win/vars",
+                        "ide-hd,bus=sata0.0,drive=disk0,bootindex=1",
+                        "if=none,id=disk1,format=raw,file=/srv/iso/virtio,,win.iso,readonly=on",
+                        "ide-cd,bus=sata0.1,drive=disk1,bootindex=2",
+                        "scsi-hd,bus=scsi.0,drive=disk2,bootindex=3",
+                        "user,id=net0,restrict=on,hostfwd=tcp:10.0.0.7:3389-:3389",
+                        "e1000e,netdev=net0,mac=52:54:00:00:00:01,addr=0x12,romfile=");
+    }
+
+    @Test
+    void eachCardOfEachGuestHasAnAddressOfItsOwn() {
+        assertThat(List.of(QemuCommand.mac("shop", 0), QemuCommand.mac("shop", 1), QemuCommand.mac("mail", 0)))
+                .doesNotHaveDuplicates()
+                .allMatch(mac -> mac.matches("52:54:00(:[0-9a-f]{2}){3}"));
+    }
+
+    @Test
+    void aVirtioCardIsToldTheMtuOfItsBridgeAndIsAnotherCardThen() {
+        MachineSpec spec = new MachineSpec(4L << 30, 2, "Westmere", "pc-q35-7.2", Firmware.BIOS, List.of(SYSTEM),
+                List.of(new MachineNetwork("br0", Map.of(), null, Model.VIRTIO)), true, HardwareClock.UTC, Accelerator.KVM);
+
+        assertThat(command(spec, "/srv/shop", null, 9000).arguments())
+                .anyMatch(argument -> argument.startsWith("virtio-net-pci,host_mtu=9000,netdev=net0,"));
+        assertThat(command(spec, "/srv/shop", null, 9000).likeness()).isNotEqualTo(command(spec, "/srv/shop", null, 1500).likeness());
+    }
+
+    private static List<String> command(MachineSpec spec, String volume, UefiFiles firmware) {
+        return command(spec, volume, firmware, 1500).arguments();
+    }
+
+    private static QemuCommand command(MachineSpec spec, String volume, UefiFiles firmware, int mtu) {
+        return new QemuCommand("shop", spec, new QemuCommand.Here(
+                Path.of("/usr/bin/qemu-system-x86_64"), "pc-q35-7.2", Path.of(volume), "10.0.0.7",
+                new MachineSockets(Path.of("/run/vm")), firmware, Map.of(0, "tap0")), Set.of(), Map.of("br0", mtu));
+    }
+}

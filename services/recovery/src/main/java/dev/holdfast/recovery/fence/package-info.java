@@ -1,2 +1,0 @@
-/** Finds the fence agents of this machine, reads their metadata, and runs one within a time limit (F12). */
-package dev.holdfast.recovery.fence;

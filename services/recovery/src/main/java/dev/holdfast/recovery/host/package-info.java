@@ -1,2 +1,0 @@
-/** What this node has for guests, and what it lacks. Knows nothing of the log. */
-package dev.holdfast.recovery.host;

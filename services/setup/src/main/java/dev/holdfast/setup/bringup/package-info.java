@@ -1,0 +1,2 @@
+/** Brings a cluster from its folders to the point where it makes decisions. */
+package dev.holdfast.setup.bringup;

@@ -1,0 +1,131 @@
+package dev.holdfast.setup.join;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Takes one machine into a running cluster: as a new node, or in the place of a lost machine. */
+public final class Enrolment {
+
+    private final ClusterFolder folder;
+    private final ClusterConfig config;
+    private final Lobby lobby;
+    private final Consumer<List<String>> commands;
+    private final AuthorityHere authority;
+
+    /** @param commands runs another command of the command line on this cluster, and throws {@link Failure} if that fails */
+    public Enrolment(ClusterFolder folder, ClusterConfig config, Lobby lobby, Consumer<List<String>> commands) {
+        this.folder = folder;
+        this.config = config;
+        this.lobby = lobby;
+        this.commands = commands;
+        this.authority = new AuthorityHere(folder, config, lobby::say);
+    }
+
+    /**
+     * Returns what to do next, once the node is live.
+     *
+     * @param address of this machine
+     * @param within how long the node may take to start
+     */
+    public String run(String address, Duration within) {
+        // No code for a cluster that does not answer.
+        state();
+        authority.warnIfMissing();
+        lobby.gather(address, 1, "the new machine; add --replace NODE if it takes the place of a lost one", this::admit);
+        Member member = lobby.members().getFirst();
+        boolean replaces = config.nodes().contains(member.node());
+        if (replaces) {
+            authority.obtainToReplace(member.node(), within);
+        }
+        commands.accept(replaces
+                ? List.of("node", "replace", member.node())
+                : List.of("node", "add", member.node(), "--address", member.address()));
+        try {
+            member.install(takeFolder(member.node()));
+            member.start();
+        } catch (IOException | Failure failed) {
+            throw Failure.failed("%s was not set up: %s. %s './holdfast invite' again".formatted(member, failed.getMessage(),
+                    replaces ? "Run" : "Run './holdfast node remove " + member.node() + "', then"), failed);
+        }
+        lobby.say("Node " + member.node() + " is starting.");
+        Startup.await(within, left -> new BringUp(ClusterFile.read(folder.root()), folder, lobby::say).await(List.of(member.node()), left));
+        return "Node %s is live in cluster %s%s.%nNext: './holdfast replicas' shows its copies of the guests arriving.".formatted(
+                member, config.name(), config.isVoter(member.node()) ? "" : ", without a vote");
+    }
+
+    private Member admit(Greeting greeting, Machine machine) {
+        Member member = greeting.kind() == Greeting.Kind.REPLACEMENT ? replacement(greeting, machine) : addition(greeting, machine);
+        Path place = folder.node(member.node()).root();
+        if (Files.exists(place)) {
+            throw Failure.failed(place + " is in the way on the inviting machine. Move it away");
+        }
+        member.check(config.dataset(), ports(member.node()));
+        PortCheck.requireOpen(member.address(), ports(member.node()));
+        for (String node : config.nodes()) {
+            if (!node.equals(member.node())) {
+                // A node that is off has no open port, and is no reason to refuse this one.
+                member.probe(config.addressOf(node), PortCheck.open(config.addressOf(node), ports(node)));
+            }
+        }
+        return member;
+    }
+
+    private Member replacement(Greeting greeting, Machine machine) {
+        String node = ClusterFile.requireNode(config, greeting.node());
+        if (state().node(node).mayRunWhatItNames()) {
+            throw Failure.failed("--replace " + node + ": that node is not fenced. If its machine is lost, wait until './holdfast status' "
+                    + "shows that");
+        }
+        String address = config.addressOf(node);
+        if (!LocalNetwork.resolve(address).equals(LocalNetwork.resolve(greeting.address()))) {
+            throw Failure.failed("--replace %s: that node has the address %s, and this machine has %s. Give it %2$s in /etc/network/interfaces"
+                    .formatted(node, address, greeting.address()));
+        }
+        return new Member(node, address, machine);
+    }
+
+    private Member addition(Greeting greeting, Machine machine) {
+        String name = greeting.nameBeside(Stream.concat(config.nodes().stream(), state().nodes().keySet().stream()).toList());
+        config.nodes().stream().filter(node -> config.addressOf(node).equals(greeting.address())).findFirst().ifPresent(node -> {
+            throw Failure.failed(greeting.address() + " is the address of node " + node + ". To take its place, add: --replace " + node);
+        });
+        authority.require();
+        return new Member(name, greeting.address(), machine);
+    }
+
+    private List<Integer> ports(String node) {
+        return !config.isVoter(node) ? Ports.WITHOUT_BROKER : config.secure() ? PortCheck.OF_VOTER : Ports.ALL;
+    }
+
+    private ClusterState state() {
+        try (ClusterAccess access = ClusterAccess.to(config, folder)) {
+            return new StateReader(access).read()
+                    .orElseThrow(() -> Failure.noAnswer("the cluster has decided nothing yet. Run './holdfast up' first"))
+                    .state();
+        }
+    }
+
+    /** The node's keys do not stay here, whether they arrive or not. */
+    private FileBundle takeFolder(String node) throws IOException {
+        Path made = folder.node(node).root();
+        try {
+            return FileBundle.read(folder.root(), folder.clusterYaml(), made);
+        } finally {
+            FileBundle.delete(made);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.holdfast.setup.join;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.ConfigFile;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.setup.local.ForegroundNode;
+import dev.holdfast.view.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Performs steps on this machine. */
+public final class LocalMachine implements Machine, AutoCloseable {
+
+    /** As TimeoutStopSec of the unit. */
+    public static final Duration LONGEST_STOP = Duration.ofMinutes(15);
+
+    private final ClusterFolder folder = UnitFolder.FOLDER;
+    private final PortCheck ports = new PortCheck();
+    private final Consumer<String> progress;
+    private List<Path> unstarted = List.of();
+
+    public LocalMachine(Consumer<String> progress) {
+        this.progress = progress;
+    }
+
+    @Override
+    public Map<String, String> perform(Step step, Map<String, String> request) {
+        try {
+            switch (step) {
+                case TELL_TIME -> {
+                    return Map.of("time", Instant.now().toString());
+                }
+                case SAY, DONE, ABORT -> progress.accept(request.get("text"));
+                case CHECK -> MachineCheck.require(folder, request.get("address"), request.get("dataset"));
+                case LISTEN -> ports.listen(request.get("address"), PortCheck.parse(request.get("ports")));
+                case PROBE -> PortCheck.requireOpen(request.get("address"), PortCheck.parse(request.get("ports")));
+                case INSTALL -> install(new FileBundle(request));
+                case EQUIP -> equip(new FileBundle(request));
+                case STOP -> stop(node().node());
+                case SECURE -> secure(node());
+                case START -> start(request.get("node"));
+            }
+            return Map.of();
+        } catch (IOException failed) {
+            throw Failure.failed("cannot write in " + folder.root() + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    private void install(FileBundle files) throws IOException {
+        unstarted = files.topLevel(folder.root()).stream().filter(Files::notExists).toList();
+        files.writeTo(folder.root());
+    }
+
+    private void equip(FileBundle files) throws IOException {
+        NodeConfig node = node();
+        if (node.cluster().secure()) {
+            throw Failure.failed("node " + node.node() + " has access control already, and keeps its keys");
+        }
+        Path secrets = folder.node(node.node()).secrets().folder();
+        FileBundle.delete(secrets);
+        files.writeTo(secrets);
+    }
+
+    /** The supervisor first: 'systemctl stop' alone would have the guests moved. */
+    private void stop(String node) {
+        ForegroundNode.open(folder.node(node), List.of()).stop(LONGEST_STOP);
+        Systemd.control(node, "stop");
+    }
+
+    private void secure(NodeConfig node) throws IOException {
+        ClusterConfig secured = node.cluster().secured(true);
+        ports.close();
+        ConfigFile.write(folder.clusterYaml(), secured);
+        ConfigFile.write(folder.node(node.node()).nodeYaml(), node.in(secured));
+    }
+
+    private void start(String node) {
+        ports.close();
+        if (!unstarted.isEmpty()) {
+            unstarted = List.of();
+            Systemd.control(node, "enable");
+        }
+        Systemd.control(node, "start", "--no-block");
+    }
+
+    private NodeConfig node() {
+        return NodeHere.find().orElseThrow(() -> Failure.failed(folder.root() + " must hold the folder of exactly one node"));
+    }
+
+    @Override
+    public void close() {
+        ports.close();
+        unstarted.forEach(FileBundle::delete);
+    }
+}

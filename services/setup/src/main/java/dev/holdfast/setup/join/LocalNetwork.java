@@ -1,0 +1,75 @@
+package dev.holdfast.setup.join;
+
+import dev.holdfast.view.Failure;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Names and IPv4 addresses as this machine sees them. */
+public final class LocalNetwork {
+
+    private LocalNetwork() {}
+
+    /** Without its domain, in small letters. No name server is asked. */
+    static String hostName() {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst().replaceFirst("\\..*", "").toLowerCase(Locale.ROOT);
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    /** The address by which this machine leaves on its default route; without one, its first address. */
+    public static String defaultAddress() {
+        Matcher route = Pattern.compile(" dev (\\S+)").matcher(ProgramRun.of(List.of("ip", "-4", "route", "show", "default")).output());
+        List<String> command = new ArrayList<>(List.of("ip", "-4", "-o", "address", "show", "up", "primary", "scope", "global"));
+        if (route.find()) {
+            command.addAll(List.of("dev", route.group(1)));
+        }
+        Matcher address = Pattern.compile(" inet ([0-9.]+)").matcher(ProgramRun.of(command).output());
+        if (!address.find()) {
+            throw Failure.badInput("'ip address' shows no IPv4 address of this machine. Name one with --address");
+        }
+        return address.group(1);
+    }
+
+    /** @throws Failure if the name has no IPv4 address here */
+    public static InetAddress resolve(String name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name)).filter(Inet4Address.class::isInstance).findFirst()
+                    .orElseThrow(UnknownHostException::new);
+        } catch (UnknownHostException unknown) {
+            throw Failure.badInput("'%1$s' does not resolve to an IPv4 address. Use the address, or: echo 'ADDRESS %1$s' >> /etc/hosts"
+                    .formatted(name));
+        }
+    }
+
+    /** @throws Failure unless it is an address of this machine that others can reach */
+    static InetAddress requireOwn(String name) {
+        InetAddress address = resolve(name);
+        if (address.isLoopbackAddress()) {
+            throw Failure.badInput("'" + name + "' is the loopback address " + address.getHostAddress()
+                    + ", which no other machine reaches. Choose an --address from: ip -4 -brief address");
+        }
+        try {
+            if (NetworkInterface.getByInetAddress(address) == null) {
+                throw Failure.badInput("this machine does not have the address " + name + ". Set it up in /etc/network/interfaces, "
+                        + "or choose an --address from: ip -4 -brief address");
+            }
+        } catch (SocketException failed) {
+            throw Failure.failed("cannot list the addresses of this machine: " + failed.getMessage(), failed);
+        }
+        return address;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.holdfast.setup.join;
+
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Size;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what would keep a new node from running on this machine. Each finding ends with its remedy. */
+final class MachineCheck {
+
+    /** Below it, doctor warns. */
+    private static final long LEAST_FREE_BYTES = 2L << 30;
+    private static final Set<String> NO_LOCAL_DISK = Set.of("tmpfs", "ramfs", "nfs", "nfs4", "cifs", "smb3");
+    private static final String PATH_OF_UNITS = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    private MachineCheck() {}
+
+    /**
+     * @param dataset empty for plain directories
+     * @throws Failure with all findings, one on a line
+     */
+    static void require(ClusterFolder folder, String address, String dataset) throws IOException {
+        LocalNetwork.requireOwn(address);
+        FileBundle.makeFolder(folder.root());
+        FileStore store = Files.getFileStore(folder.root());
+        String findings = Stream.of(oldData(folder), java(), disk(folder.root(), store.type(), store.getUsableSpace()), zfs(dataset))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("\n"));
+        if (!findings.isEmpty()) {
+            throw Failure.failed(findings);
+        }
+    }
+
+    /** The line that takes a node off this machine and keeps its data. */
+    static String reset(String node) {
+        return "systemctl disable --now holdfast@%s && mv -T %2$s %2$s.old".formatted(node, UnitFolder.FOLDER.root());
+    }
+
+    private static Optional<String> oldData(ClusterFolder folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder.root())) {
+            return entries
+                    .filter(entry -> entry.equals(folder.clusterYaml()) || entry.equals(folder.secrets().folder())
+                            || Files.exists(new NodeFolder(entry).machine()))
+                    .findFirst()
+                    .map(entry -> "%s belongs to an earlier cluster. Stop its node, then: mv -T %2$s %2$s.old".formatted(entry, folder.root()));
+        }
+    }
+
+    /** This process may have found its Java by variables that a unit does not have. */
+    private static Optional<String> java() {
+        ProgramRun run = ProgramRun.of(List.of("env", "-i", PATH_OF_UNITS, "/usr/bin/holdfast", "--version"));
+        return run.succeeded()
+                ? Optional.empty()
+                : Optional.of("systemd cannot run Holdfast (" + run.output() + "). Give it this Java: ln -sT "
+                        + System.getProperty("java.home") + " /opt/jdk-holdfast");
+    }
+
+    static Optional<String> disk(Path folder, String type, long freeBytes) {
+        String remedy = "mount /dev/DISK " + folder;
+        if (NO_LOCAL_DISK.contains(type)) {
+            return Optional.of(folder + " is on " + type + " and must be on a local disk: " + remedy);
+        }
+        return freeBytes >= LEAST_FREE_BYTES
+                ? Optional.empty()
+                : Optional.of("%s has %s free and needs %s to begin. Make room, or give it a disk: %s"
+                        .formatted(folder, Size.of(freeBytes), Size.of(LEAST_FREE_BYTES), remedy));
+    }
+
+    static Optional<String> zfs(String dataset) {
+        if (dataset.isEmpty()) {
+            return Optional.empty();
+        }
+        ProgramRun pools = ProgramRun.of(List.of("zpool", "list", "-H", "-o", "name"));
+        if (!pools.succeeded()) {
+            return Optional.of("ZFS does not work (" + pools.output().replace('\n', ' ') + "). Install it from Debian's contrib: "
+                    + "apt install linux-headers-$(uname -r) zfs-dkms zfsutils-linux && modprobe zfs");
+        }
+        String pool = dataset.split("/")[0];
+        if (pools.output().lines().noneMatch(pool::equals)) {
+            return Optional.of("there is no ZFS pool " + pool + ". Make it on an empty disk: zpool create " + pool + " /dev/DISK");
+        }
+        return ProgramRun.of(List.of("zfs", "list", "-H", "-r", "-o", "name", dataset)).output().lines()
+                .filter(name -> name.matches(Pattern.quote(dataset) + "/[^/]+/(live|replica)"))
+                .findFirst()
+                .map(name -> "%s is a volume of an earlier node. Move it away: zfs rename %2$s %2$s-old".formatted(name, dataset));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.holdfast.setup.join;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Span;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A machine with the name and the address of its node. */
+public record Member(String node, String address, Machine machine) {
+
+    /** As in doctor's check of dates. */
+    private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+
+    /** @throws Failure that names the machine */
+    public Map<String, String> perform(Step step, Map<String, String> request) {
+        try {
+            return machine.perform(step, request);
+        } catch (Failure failure) {
+            throw Failure.failed("on " + this + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    /** Checks all that a new node needs of the machine, and holds its ports open for probes. */
+    void check(Optional<String> dataset, List<Integer> ports) {
+        perform(Step.CHECK, Map.of("address", address, "dataset", dataset.orElse("").replace(ClusterConfig.NODE, node)));
+        checkClock();
+        listen(ports);
+    }
+
+    public void checkClock() {
+        Instant before = Instant.now();
+        Instant shown = Instant.parse(perform(Step.TELL_TIME, Map.of()).get("time"));
+        if (shown.isBefore(before.minus(CLOCKS_APART)) || shown.isAfter(Instant.now().plus(CLOCKS_APART))) {
+            throw Failure.failed("the clock of %s is %s %s that of the inviting machine (limit %s). Run on both: %s".formatted(
+                    this, Span.of(Duration.between(before, shown).abs()), shown.isBefore(before) ? "behind" : "ahead of",
+                    Span.of(CLOCKS_APART), "apt install systemd-timesyncd && timedatectl set-ntp true"));
+        }
+    }
+
+    public void listen(List<Integer> ports) {
+        perform(Step.LISTEN, Map.of("address", address, "ports", PortCheck.text(ports)));
+    }
+
+    /** Checks that this machine reaches those ports of another. */
+    public void probe(String other, List<Integer> ports) {
+        perform(Step.PROBE, Map.of("address", other, "ports", PortCheck.text(ports)));
+    }
+
+    void install(FileBundle files) {
+        Map<String, String> request = new HashMap<>(files.entries());
+        request.put("node", node);
+        perform(Step.INSTALL, request);
+    }
+
+    public void start() {
+        perform(Step.START, Map.of("node", node));
+    }
+
+    @Override
+    public String toString() {
+        return node + " (" + address + ")";
+    }
+}

@@ -1,0 +1,33 @@
+package dev.holdfast.setup.join;
+
+/** What the leading machine asks of a member. The comments name the fields of the request. */
+public enum Step {
+    /** Show {@code text} to the person there. */
+    SAY,
+    /** Answer with the wall clock's {@code time}. */
+    TELL_TIME,
+    /** Check that a new node can run at {@code address}, with its volumes in {@code dataset} if that is not empty. */
+    CHECK,
+    /** Listen on {@code ports} of {@code address} until the node starts. */
+    LISTEN,
+    /** Check that {@code ports} of {@code address} can be reached. */
+    PROBE,
+    /** Write the files of the new {@code node}. They are removed again unless START follows. */
+    INSTALL,
+    /** Write these files as the secrets of the open node that is there. */
+    EQUIP,
+    /** Stop the node that is there. Its guests do not move. */
+    STOP,
+    /** Turn access control on in the files of the node that is there. */
+    SECURE,
+    /** Have systemd start {@code node}. */
+    START,
+    /** End with success, and show {@code text}. Names {@code cluster} and {@code node}. Not answered. */
+    DONE,
+    /** End with the failure {@code text}. Not answered. */
+    ABORT;
+
+    static final String FIELD = "step";
+    /** The field of an answer that says why the step failed. */
+    static final String ERROR = "error";
+}

@@ -1,0 +1,35 @@
+package dev.holdfast.setup.local;
+
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.MissingVoters;
+import java.util.List;
+
+/** Access to a cluster on this host, where the process table says which nodes are on. */
+public final class LocalAccess {
+
+    private LocalAccess() {}
+
+    /** @throws Failure if none of its nodes is switched on */
+    public static ClusterAccess to(LocalCluster cluster) {
+        requireRunning(cluster);
+        return ClusterAccess.to(cluster.config(), cluster.folder()).withMissingVoters(() -> missingVoters(cluster));
+    }
+
+    /** @throws Failure if none of the nodes is switched on */
+    public static void requireRunning(LocalCluster cluster) {
+        if (!cluster.isRunning()) {
+            throw Failure.noAnswer(
+                    "the cluster in " + cluster.folder().root() + " is down: start it with './holdfast up'");
+        }
+    }
+
+    /** The voters that are not switched on. */
+    public static MissingVoters missingVoters(LocalCluster cluster) {
+        List<String> voters = cluster.config().voters();
+        return new MissingVoters(
+                voters.size(),
+                voters.stream().filter(voter -> !cluster.node(voter).isOn()).toList(),
+                "are off");
+    }
+}

@@ -1,0 +1,340 @@
+package dev.holdfast.storage.directory;
+
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.Names;
+import dev.holdfast.host.file.Workers;
+import dev.holdfast.storage.capture.Capture;
+import dev.holdfast.storage.capture.Comparison;
+import dev.holdfast.storage.capture.DiskCopies;
+import dev.holdfast.storage.capture.Known;
+import dev.holdfast.storage.capture.LeftOut;
+import dev.holdfast.storage.capture.LiveFile;
+import dev.holdfast.storage.capture.LiveInput;
+import dev.holdfast.storage.capture.LiveTree;
+import dev.holdfast.storage.capture.PausedCapture;
+import dev.holdfast.storage.capture.Scratch;
+import dev.holdfast.storage.manifest.Entry;
+import dev.holdfast.storage.manifest.EntryRules;
+import dev.holdfast.storage.manifest.Form;
+import dev.holdfast.storage.manifest.InvalidManifest;
+import dev.holdfast.storage.manifest.Manifest;
+import dev.holdfast.storage.manifest.PartTree;
+import dev.holdfast.storage.manifest.Reference;
+import dev.holdfast.storage.manifest.SnapshotName;
+import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.PauseFailed;
+import dev.holdfast.storage.volume.PauseLimit;
+import dev.holdfast.storage.volume.PauseTooLong;
+import dev.holdfast.storage.volume.SnapshotOutcome;
+import dev.holdfast.storage.volume.SnapshotOutcome.Dropped;
+import dev.holdfast.storage.volume.SnapshotOutcome.Reason;
+import dev.holdfast.storage.volume.SnapshotOutcome.Taken;
+import dev.holdfast.storage.volume.SnapshotRequest;
+import dev.holdfast.storage.volume.Steps;
+import dev.holdfast.storage.volume.VolumeLayout;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Takes one snapshot.
+ *
+ * <p>What keeps the pause short: the running guest's files are compared with the last snapshot before it, again and again
+ * until few are written between two looks. In the pause only files whose timestamps moved since are read; of the others it
+ * is known which blocks differ. Where much differs in files that never rest, a draft is made from what was read (torn, and
+ * never more than a draft), so that little has to be copied in the pause. Hashing, linking and syncing come after it. On a
+ * file system with reflinks changed files are cloned in the pause and compared after. Elsewhere a virtual machine copies its own
+ * disks, and does not stand still for them.
+ *
+ * <p>Timestamps are trusted under three conditions. The file was synced before they were read: then a later write
+ * through a memory map must fault and moves them. They were not fresh then ({@link LiveFile#quietAt}). And it is not on a
+ * tmpfs, which does not notice writes through a memory map.
+ */
+final class SnapshotWork {
+
+    /** More than this to copy in the pause is worth a draft and another look. */
+    private static final long WORTH_A_DRAFT = 4L * 1024 * 1024;
+
+    /** As much as this is read in the pause without anybody noticing. */
+    private static final long SOON_READ = 16L * 1024 * 1024;
+
+    private static final int MOST_DRAFTS = 3;
+    private static final int MOST_NAMED = 3;
+
+    private final VolumeLayout layout;
+    private final SnapshotRequest request;
+    private final Form form;
+    private final Reference base;
+    private final Snapshot newest;
+    private final boolean reflink;
+    private final long mostData;
+    private final Steps steps;
+    private final Path work;
+    private final List<Path> unsynced = new ArrayList<>();
+    private Reference reference;
+    private Known known;
+    private Map<String, LiveFile> quiet = Map.of();
+    private Scratch scratch;
+    private Optional<DiskCopies> disks = Optional.empty();
+    private int scratches;
+    private int drafts;
+    private Duration paused = Duration.ZERO;
+
+    /**
+     * @param form what the snapshot is to keep
+     * @param base the newest snapshot here, to build on
+     * @param known live files as they were when the base was taken, quiet then; empty if nobody remembers
+     * @param mostData a volume with more of it is not copied
+     */
+    SnapshotWork(
+            VolumeLayout layout,
+            SnapshotRequest request,
+            Form form,
+            Optional<Stored> base,
+            Map<String, LiveFile> known,
+            boolean reflink,
+            long mostData,
+            Steps steps) {
+        this.layout = layout;
+        this.request = request;
+        this.form = form;
+        this.base = base.map(Reference::of).orElse(Reference.NOTHING);
+        this.newest = base.map(stored -> stored.manifest().snapshot()).orElse(null);
+        this.reference = this.base;
+        this.known = Known.unchanged(known);
+        this.reflink = reflink;
+        this.mostData = mostData;
+        this.steps = steps;
+        this.work = layout.partial("snapshot");
+    }
+
+    SnapshotOutcome take() {
+        try (Workers workers = Workers.computing()) {
+            Durable.deleteTree(work);
+            Durable.createDirectory(layout.partial());
+            Durable.createDirectory(work);
+            scratch = nextScratch();
+            disks = DiskCopies.of(layout, reflink ? null : request.disks(), newest);
+            readAhead(workers);
+            return takePaused(workers);
+        } catch (PauseTooLong e) {
+            return dropped(Reason.PAUSE_TOO_LONG, e);
+        } catch (PauseFailed e) {
+            return dropped(e.reason(), e);
+        } catch (InvalidManifest e) {
+            return dropped(Reason.UNSUITABLE, e);
+        } catch (IOException e) {
+            return dropped(Failure.isNoSpace(e, layout.folder()) ? Reason.NO_SPACE : Reason.IO, e);
+        } finally {
+            disks.ifPresent(DiskCopies::close);
+            closeScratch();
+            deleteWork();
+        }
+    }
+
+    /** After a snapshot was taken: the live files that are as in it, for the next one. */
+    Map<String, LiveFile> known() {
+        return known.files();
+    }
+
+    private Dropped dropped(Reason reason, IOException cause) {
+        return new Dropped(reason, paused, Failure.describe(cause));
+    }
+
+    private void closeScratch() {
+        try {
+            if (scratch != null) {
+                scratch.close();
+            }
+        } catch (IOException e) {
+            // Nobody needs what is in it.
+        }
+    }
+
+    private void deleteWork() {
+        try {
+            Durable.deleteTree(work);
+        } catch (IOException e) {
+            // The next snapshot deletes it first, and fails with the reason if it cannot.
+        }
+    }
+
+    /** Reads while the guest runs, until little is left for the pause or it does not become less. */
+    private void readAhead(Workers workers) throws IOException {
+        LiveTree tree = syncedTree();
+        long before = Long.MAX_VALUE;
+        for (long left = unread(tree); !reflink && left > SOON_READ && left <= before / 2; left = unread(tree)) {
+            Capture capture = new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none())
+                    .capture(tree, known, workers);
+            known = new Known(capture.stable(quiet), capture.changes());
+            tree = syncedTree();
+            if (disks.isEmpty() && restless(capture, tree) > WORTH_A_DRAFT && drafts < MOST_DRAFTS) {
+                draft(capture);
+            }
+            before = left;
+        }
+    }
+
+    /** Bytes of the files that would have to be read in the pause. */
+    private long unread(LiveTree tree) {
+        return tree.files().values().stream()
+                .filter(file -> !known.holds(file))
+                .mapToLong(LiveFile::size)
+                .sum();
+    }
+
+    /** Changed bytes in files that have been written since. */
+    private long restless(Capture capture, LiveTree since) {
+        return since.files().values().stream()
+                .filter(file -> !known.holds(file))
+                .mapToLong(file -> capture.changedBytes(file.path()))
+                .sum();
+    }
+
+    private void draft(Capture capture) throws IOException {
+        drafts++;
+        PartTree drafted = new PartTree(work.resolve("draft-" + drafts));
+        Manifest manifest = manifest(Duration.ZERO, capture.entries(form, reference));
+        build(drafted, manifest, capture);
+        reference = new Reference(drafted, manifest.filesByPath());
+        known = Known.unchanged(known.files());
+        scratch.close();
+        scratch = nextScratch();
+    }
+
+    /** The live tree, with every file that is not known synced before it was described; notes the quiet ones. */
+    private LiveTree syncedTree() throws IOException {
+        LiveTree all = LiveTree.read(layout.live(), form, known.files(), PauseLimit.none(), mostData);
+        LiveTree tree = disks.isPresent() ? disks.get().without(all) : all;
+        boolean timesTell = !Files.getFileStore(layout.live()).type().equals("tmpfs");
+        quiet = new ConcurrentHashMap<>();
+        Map<String, LiveFile> files = new ConcurrentHashMap<>();
+        List<Callable<Void>> syncs = new ArrayList<>();
+        for (LiveFile file : tree.files().values()) {
+            if (known.holds(file)) {
+                quiet.put(file.path(), file);
+                files.put(file.path(), file);
+            } else {
+                syncs.add(() -> describeSynced(file, files, tree.leftOut(), timesTell));
+            }
+        }
+        try (Workers workers = Workers.waiting()) {
+            workers.run(syncs);
+        }
+        tree.files().keySet().retainAll(files.keySet());
+        tree.files().replaceAll((path, file) -> files.get(path));
+        return tree;
+    }
+
+    private Void describeSynced(LiveFile found, Map<String, LiveFile> files, LeftOut leftOut, boolean timesTell)
+            throws IOException {
+        try (LiveInput live = LiveInput.open(layout.live(), found.path())) {
+            Instant before = Instant.now();
+            live.sync();
+            LiveFile file = live.describe(found);
+            files.put(file.path(), file);
+            if (timesTell && file.quietAt(before)) {
+                quiet.put(file.path(), file);
+            }
+        } catch (NoSuchFileException vanished) {
+            // A running guest deletes files; the pause has the last word.
+        } catch (AccessDeniedException denied) {
+            leftOut.add(found.path(), denied.getReason());
+        }
+        return null;
+    }
+
+    private SnapshotOutcome takePaused(Workers workers) throws IOException {
+        // Read before the guest stands still: what it wrote until then is in the snapshot, perhaps a little more.
+        Duration takenAt = request.witnessClock().get();
+        Capture capture = capture(workers);
+        steps.reached(Steps.Step.GUEST_RESUMED);
+        List<Entry> entries = capture.entries(form, reference);
+        EntryRules.check(form, entries);
+        Manifest manifest = manifest(takenAt, entries);
+        Path complete = Durable.createDirectory(work.resolve("complete"));
+        build(new PartTree(complete.resolve("tree")), manifest, capture);
+        Stored.complete(complete, layout.snapshots(), manifest, steps);
+        known = Known.unchanged(stillQuiet(capture.tree()));
+        return new Taken(
+                manifest.summary(), paused, OptionalLong.of(new MissingBlocks(base, manifest).bytes()),
+                capture.tree().leftOut().summary());
+    }
+
+    private Capture capture(Workers workers) throws IOException {
+        PausedCapture capture =
+                new PausedCapture(layout.live(), work.resolve("clones"), reference, form, known, workers, steps);
+        try {
+            Capture captured;
+            if (disks.isPresent()) {
+                disks.get().prepare(LiveTree.read(layout.live(), form, known.files(), PauseLimit.none()), base);
+                captured = capture.compareBeside(disks.get(), request, scratch);
+            } else if (reflink) {
+                captured = capture.cloneThenCompare(request.pause(), request.maxPause(), scratch);
+            } else {
+                captured = capture.compare(request.pause(), request.maxPause(), scratch);
+            }
+            if (!captured.unstable().isEmpty()) {
+                throw new PauseFailed(
+                        Reason.PAUSE_BROKEN, readable(captured.unstable()) + " changed while the guest should have been paused");
+            }
+            return captured;
+        } finally {
+            paused = capture.paused();
+        }
+    }
+
+    private static List<String> readable(Set<String> paths) {
+        return paths.stream().sorted().limit(MOST_NAMED).map(Names::readable).toList();
+    }
+
+    private Manifest manifest(Duration takenAt, List<Entry> entries) {
+        long epoch = request.epoch();
+        long sequence = request.sequence();
+        String id = SnapshotName.derive(request.guest(), epoch, sequence, form, entries);
+        Snapshot snapshot =
+                new Snapshot(id, epoch, sequence, takenAt, request.owner(), request.ownerIncarnation());
+        return new Manifest(request.guest(), snapshot, form, entries);
+    }
+
+    private void build(PartTree target, Manifest manifest, Capture capture) throws IOException {
+        TreeBuilder builder = new TreeBuilder(target, reference, capture, steps);
+        builder.build(manifest.files());
+        boolean draft = target.root().getParent().equals(work);
+        if (draft) {
+            unsynced.addAll(builder.written());
+        } else {
+            // Parts of drafts live on in the snapshot as links, so they are synced with it.
+            Durable.syncAll(unsynced);
+            builder.sync();
+        }
+    }
+
+    private Map<String, LiveFile> stillQuiet(LiveTree paused) {
+        Map<String, LiveFile> still = new HashMap<>(quiet);
+        still.values().removeIf(file -> !file.equals(paused.files().get(file.path())));
+        return still;
+    }
+
+    private Scratch nextScratch() throws IOException {
+        // The one before is not needed any more, and may be as large as the volume.
+        Files.deleteIfExists(work.resolve("scratch-" + scratches));
+        scratches++;
+        return new Scratch(work.resolve("scratch-" + scratches));
+    }
+}

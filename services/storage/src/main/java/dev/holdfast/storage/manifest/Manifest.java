@@ -1,0 +1,51 @@
+package dev.holdfast.storage.manifest;
+
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.storage.manifest.Entry.RegularFile;
+import dev.holdfast.storage.volume.StoredSnapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * What a snapshot holds.
+ *
+ * @param guest whose volume
+ * @param snapshot its identity
+ * @param form what it keeps of the volume
+ * @param entries every name, parents before children, the volume itself first
+ */
+public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> entries) {
+
+    public Manifest {
+        entries = List.copyOf(entries);
+    }
+
+    /** As the first release writes it. */
+    Manifest(String guest, Snapshot snapshot, List<Entry> entries) {
+        this(guest, snapshot, Form.PLAIN, entries);
+    }
+
+    public List<RegularFile> files() {
+        return entries.stream()
+                .filter(RegularFile.class::isInstance)
+                .map(RegularFile.class::cast)
+                .toList();
+    }
+
+    public Map<String, RegularFile> filesByPath() {
+        return files().stream().collect(Collectors.toMap(RegularFile::path, Function.identity()));
+    }
+
+    public StoredSnapshot summary() {
+        List<RegularFile> files = files();
+        return new StoredSnapshot(snapshot, dataBytes(), OptionalInt.of(files.size()));
+    }
+
+    /** What takes room: sizes, without holes. */
+    private long dataBytes() {
+        return files().stream().mapToLong(RegularFile::dataBytes).sum();
+    }
+}

@@ -1,0 +1,2 @@
+/** The stored form of a directory snapshot: its manifest, blocks and parts. */
+package dev.holdfast.storage.manifest;

@@ -1,0 +1,126 @@
+package dev.holdfast.storage.staging;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+
+/** In a plain directory: {@code volumes/.import/GUEST.partial}, and {@code volumes/.import/GUEST} once it is whole. */
+final class StagedFolder implements StagedVolume {
+
+    private final Path partial;
+    private final Path whole;
+    /** Names the directory that no guest has run from: a rename within one file system keeps its inode. */
+    private final Path fresh;
+
+    StagedFolder(Path volumes, String guest) {
+        Path place = StagedVolume.place(volumes);
+        this.partial = place.resolve(guest + ".partial");
+        this.whole = place.resolve(guest);
+        this.fresh = volumes.resolve(guest).resolve("live.new");
+    }
+
+    @Override
+    public Stage stage() {
+        return Files.isDirectory(whole) ? Stage.WHOLE : Files.isDirectory(partial) ? Stage.PARTIAL : Stage.NOTHING;
+    }
+
+    @Override
+    public Path open() throws IOException {
+        Files.createDirectories(partial.getParent());
+        if (!Files.isDirectory(partial)) {
+            Files.createDirectory(partial, PosixFilePermissions.asFileAttribute(OWN));
+        }
+        return partial;
+    }
+
+    @Override
+    public void complete() throws IOException {
+        bringToDisk();
+        Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
+        sync(whole.getParent());
+    }
+
+    /** A few files by themselves: a whole file system may hold much that nobody here waits for. */
+    private void bringToDisk() throws IOException {
+        try (var content = Files.list(partial)) {
+            List<Path> found = content.toList();
+            if (found.stream().anyMatch(each -> !Files.isRegularFile(each, NOFOLLOW_LINKS))) {
+                FileSystemSync.of(partial);
+                return;
+            }
+            for (Path file : found) {
+                sync(file);
+            }
+        }
+        sync(partial);
+    }
+
+    @Override
+    public void discard() throws IOException {
+        for (Path each : List.of(whole, partial)) {
+            if (Files.exists(each, NOFOLLOW_LINKS)) {
+                delete(each);
+            }
+        }
+    }
+
+    /** Renaming a directory onto another one works only while that is empty, see rename(2). */
+    @Override
+    public boolean takeOver(Path live) throws IOException {
+        if (stage() != Stage.WHOLE) {
+            return false;
+        }
+        markNew(whole);
+        Files.move(whole, live, StandardCopyOption.ATOMIC_MOVE);
+        sync(live.getParent());
+        sync(whole.getParent());
+        return true;
+    }
+
+    @Override
+    public void markNew(Path live) throws IOException {
+        Files.writeString(fresh, inode(live));
+        sync(fresh);
+    }
+
+    @Override
+    public boolean isNew(Path live) throws IOException {
+        try {
+            return Files.readString(fresh).equals(inode(live));
+        } catch (NoSuchFileException none) {
+            return false;
+        }
+    }
+
+    @Override
+    public void started() throws IOException {
+        Files.deleteIfExists(fresh);
+    }
+
+    private static String inode(Path folder) throws IOException {
+        return Files.getAttribute(folder, "unix:ino", NOFOLLOW_LINKS).toString();
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (var found = Files.walk(folder)) {
+            for (Path each : found.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the programs zfs and zpool. */
+package dev.holdfast.storage.zfs.command;
