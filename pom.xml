@@ -68,10 +68,10 @@
     <assertj.version>3.27.7</assertj.version>
 
     <!--
-      Surefire and Failsafe of every module leave out what is tagged so: @Tag("long"), which profile "all" runs too, and
-      @Tag("bench"), which measures what another test shows.
+      Surefire and Failsafe of every module leave out what is tagged so: @Tag("long"), which profile "all" runs too,
+      @Tag("release"), which is too long for CI, and @Tag("bench"), which measures.
     -->
-    <excludedGroups>long,bench</excludedGroups>
+    <excludedGroups>long,release,bench</excludedGroups>
     <!-- Tests live too briefly for the optimising compiler. A module whose tests compute for long empties this. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <!-- The forkCount of modules whose test classes can run side by side. -->
@@ -178,9 +178,13 @@
 
   <profiles>
     <profile>
-      <!-- Everything; with -Dgroups=long only what a plain build leaves out. -->
+      <!-- What CI runs; with -Dgroups=long only what a plain build leaves out. -->
       <id>all</id>
-      <properties><excludedGroups>bench</excludedGroups></properties>
+      <properties><excludedGroups>release,bench</excludedGroups></properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <properties><groups>release</groups><excludedGroups>bench</excludedGroups><test.forks>1</test.forks></properties>
     </profile>
     <profile>
       <id>bench</id>

@@ -92,14 +92,6 @@ public final class NodeWork implements Work {
             return report;
         } catch (IOException takenAway) {
             return unreadable(assignment, takenAway);
-        } catch (LinkageError missing) {
-            // A supervisor of an older release starts the node with the jars that it knew.
-            return assignment.failed(
-                    BackupFailure.Kind.NOT_SET_UP,
-                    "Node " + config.node() + " cannot load the code for backups ("
-                            + missing.getClass().getSimpleName()
-                            + "), probably after an update. Restart the node: systemctl restart holdfast@"
-                            + config.node());
         } finally {
             release(assignment, replica);
         }

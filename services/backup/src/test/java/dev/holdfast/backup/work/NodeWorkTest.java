@@ -34,19 +34,13 @@ import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,42 +98,6 @@ class NodeWorkTest {
                 .isInstanceOfSatisfying(
                         BackupReport.BackupFailed.class,
                         failed -> assertThat(failed.failure().kind()).isEqualTo(BackupFailure.Kind.SOURCE));
-    }
-
-    @Test
-    void aNodeWithoutTheJarOfBackupsSaysToRestartIt() throws Exception {
-        ClassLoader older = new ClassLoader(getClass().getClassLoader()) {
-            @Override
-            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-                if (name.startsWith("dev.holdfast.backup.")) {
-                    throw new ClassNotFoundException(name);
-                }
-                if (!name.startsWith(NodeWork.class.getPackageName())) {
-                    return super.loadClass(name, resolve);
-                }
-                try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
-                    byte[] code = file.readAllBytes();
-                    return Objects.requireNonNullElseGet(
-                            findLoadedClass(name), () -> defineClass(name, code, 0, code.length));
-                } catch (IOException unreadable) {
-                    throw new ClassNotFoundException(name, unreadable);
-                }
-            }
-        };
-        Constructor<?> newWork = older.loadClass(NodeWork.class.getName()).getDeclaredConstructors()[0];
-        Constructor<?> newAssignment =
-                older.loadClass(Assignment.class.getName()).getDeclaredConstructors()[0];
-        AccessibleObject.setAccessible(new AccessibleObject[] {newWork, newAssignment}, true);
-        Object olderWork = newWork.newInstance(config, folder, null, replicas, log, null, null);
-        Object assignment = newAssignment.newInstance(
-                SPEC, order(BackupOrder.Kind.MAKE, replicate(1, "first"), null), Instant.now());
-        Method carryOut = olderWork.getClass().getMethod("carryOut", assignment.getClass(), Consumer.class);
-        carryOut.setAccessible(true);
-
-        Object report = carryOut.invoke(olderWork, assignment, (Consumer<?>) _ -> {});
-
-        assertThat(((BackupReport.BackupFailed) report).failure().reason())
-                .contains("NoClassDefFoundError", "Restart the node");
     }
 
     @Test
