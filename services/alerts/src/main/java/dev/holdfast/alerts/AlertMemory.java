@@ -1,6 +1,6 @@
 package dev.holdfast.alerts;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ record AlertMemory(AlertSwitch alerts, QuorumLoss loss) {
     }
 
     void write(Path file) throws IOException {
-        DurableFile.replace(file, text());
+        AtomicFile.replace(file, text());
     }
 
     /** Without the time with a quorum, so that a node that is well writes nothing. */

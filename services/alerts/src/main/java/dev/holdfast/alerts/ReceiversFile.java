@@ -5,13 +5,11 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,19 +98,10 @@ public record ReceiversFile(NodeFolder node) {
 
     /** Replaces the file at once. It gets the owner of node.yaml, and nobody else can read it at any moment. */
     public void install(String text) throws IOException {
-        Path next = Files.createTempFile(
-                node.root(),
-                NAME + ".",
-                ".next",
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (FileChannel folder = FileChannel.open(node.root(), StandardOpenOption.READ)) {
-            Files.writeString(next, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.setOwner(next, Files.getOwner(node.nodeYaml()));
-            Files.move(next, path(), StandardCopyOption.ATOMIC_MOVE);
-            folder.force(true);
-        } finally {
-            Files.deleteIfExists(next);
-        }
+        AtomicFile.replaceSecret(
+                path(),
+                text.getBytes(StandardCharsets.UTF_8),
+                draft -> Files.setOwner(draft, Files.getOwner(node.nodeYaml())));
     }
 
     /** The password and the URLs, as far as they can be read. */

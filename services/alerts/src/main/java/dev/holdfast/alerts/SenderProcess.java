@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class SenderProcess implements Sender {
 
     /** A running node starts it by this name after an update. */
-    private static final String MAIN = "dev.holdfast.node.alerts.SenderMain";
+    private static final String MAIN = AlertSender.class.getName();
 
     /** The process ends by itself so much later than it is killed. */
     private static final Duration ORPHAN_GRACE = Duration.ofSeconds(5);

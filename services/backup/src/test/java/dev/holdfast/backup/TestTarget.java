@@ -3,7 +3,7 @@ package dev.holdfast.backup;
 import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.backup.restic.WorkFolder;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.process.ParentBound;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -164,7 +164,7 @@ public final class TestTarget {
                 Process process = builder.start();
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                     process.destroyForcibly();
-                    WorkFolder.delete(root);
+                    FileTree.discard(root);
                 }));
                 Pattern serving = Pattern.compile("https?://127\\.0\\.0\\.1:\\d+/");
                 process.inputReader()

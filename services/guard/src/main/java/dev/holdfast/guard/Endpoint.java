@@ -1,12 +1,12 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
@@ -62,9 +62,7 @@ public final class Endpoint {
     /** Lets clients find it, once something listens there. Only this user may connect. */
     public void publish() throws IOException {
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-        Path next = runFolder.resolve(FILE + ".new");
-        Files.writeString(next, socket + "\n");
-        Files.move(next, runFolder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.replaceUnsynced(runFolder.resolve(FILE), socket + "\n");
     }
 
     public void remove() throws IOException {

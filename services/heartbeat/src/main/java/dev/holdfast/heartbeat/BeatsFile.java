@@ -1,6 +1,6 @@
 package dev.holdfast.heartbeat;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,6 +43,6 @@ public final class BeatsFile {
 
     /** Files them durably. */
     public void write(KnownBeats beats) throws IOException {
-        DurableFile.replace(file, beats.text());
+        AtomicFile.replace(file, beats.text());
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.heartbeat;
 
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +48,6 @@ public final class IncarnationFile {
 
     /** Files it durably. */
     public void write(Filed filed) throws IOException {
-        DurableFile.replace(file, "bootId=" + filed.bootId() + "\nincarnation=" + filed.incarnation() + "\n");
+        AtomicFile.replace(file, "bootId=" + filed.bootId() + "\nincarnation=" + filed.incarnation() + "\n");
     }
 }

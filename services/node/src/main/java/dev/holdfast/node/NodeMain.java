@@ -9,6 +9,8 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ServiceManager;
 import dev.holdfast.node.alerts.VoterAlerts;
 import dev.holdfast.node.broker.LeaderPlacement;
@@ -17,7 +19,6 @@ import dev.holdfast.node.disk.DiskGate;
 import dev.holdfast.node.process.AddressWatch;
 import dev.holdfast.node.process.LastWords;
 import dev.holdfast.node.process.ParentWatch;
-import dev.holdfast.node.process.PidFile;
 import dev.holdfast.node.process.UnpackedCode;
 import dev.holdfast.node.retention.RetentionService;
 import dev.holdfast.node.service.AccessKeeper;
@@ -162,7 +163,7 @@ public final class NodeMain {
             NodeConfig config, NodeFolder folder, boolean hasBroker, Start first, List<NodeService> services)
             throws IOException, InterruptedException {
         Files.createDirectories(folder.run());
-        PidFile.write(folder.run().resolve(System.getProperty(PROCESS, "node") + ".pid"));
+        AtomicFile.replace(folder.run().resolve(System.getProperty(PROCESS, "node") + ".pid"), ProcessIdentity.self() + "\n");
         ParentWatch.start(() -> orphaned(config));
         UnpackedCode.loadAndRemove();
         long started = System.nanoTime();

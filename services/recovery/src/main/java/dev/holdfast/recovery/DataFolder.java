@@ -2,8 +2,8 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.process.Account;
+import dev.holdfast.host.process.Command;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -86,22 +86,12 @@ final class DataFolder {
         for (int names = 1; names <= live.getNameCount(); names++) {
             command.add(live.getRoot().resolve(live.subpath(0, names)).toString());
         }
-        Process asking = new ProcessBuilder(command).redirectErrorStream(true).start();
-        asking.getOutputStream().close();
-        String said = new String(asking.getInputStream().readAllBytes(), Charset.defaultCharset()).strip();
-        if (ended(asking) != 0) {
+        Command.Result asked = Command.of(command).withErrors().unlimited().run();
+        String said = asked.output().strip();
+        if (!asked.succeeded()) {
             throw new IOException("cannot switch to user %d: %s".formatted(account.user(), said));
         }
         return said;
-    }
-
-    private static int ended(Process asking) throws IOException {
-        try {
-            return asking.waitFor();
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while checking the guest's account", ending);
-        }
     }
 
     private void giveAllOfRoot() throws IOException {

@@ -1,6 +1,6 @@
 package dev.holdfast.recovery;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +33,6 @@ final class FloorFile {
 
     /** Files it durably; only then may the guest be started. */
     void raise(String guest, long epoch) throws IOException {
-        DurableFile.replace(folder.resolve(guest), epoch + "\n");
+        AtomicFile.replace(folder.resolve(guest), epoch + "\n");
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.lab.bench;
 
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.lab.demo.ZfsPools;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.view.ExitCode;
@@ -12,11 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -212,13 +211,8 @@ final class ReplicationCommand extends Verb {
     }
 
     private static void delete(Path place) {
-        if (place == null || !Files.exists(place)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(place)) {
-            all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
-        } catch (IOException e) {
-            // It is a temporary folder.
+        if (place != null) {
+            FileTree.discard(place);
         }
     }
 }

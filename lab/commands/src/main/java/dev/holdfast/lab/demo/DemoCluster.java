@@ -27,16 +27,13 @@ import dev.holdfast.view.read.Operator;
 import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A cluster of three nodes on this host with the demo's guest on it. Whatever happens, {@link #close} leaves no
@@ -360,17 +357,6 @@ public final class DemoCluster implements AutoCloseable {
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Removes a folder and all in it; what cannot be removed stays. */
-    public static void delete(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException stays) {
-            // A temporary folder: the system will remove it one day.
         }
     }
 }

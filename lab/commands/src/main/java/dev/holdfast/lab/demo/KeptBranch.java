@@ -1,6 +1,7 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.cli.demo.DatabaseGuest;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.lab.load.LoadRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ public final class KeptBranch {
         } catch (SQLException unreadable) {
             throw new IOException("the database in " + aside + " does not open: " + unreadable.getMessage(), unreadable);
         } finally {
-            DemoCluster.delete(copy);
+            FileTree.discard(copy);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -128,7 +129,7 @@ public final class RehearsalRoom {
         }
         end(false);
         if (temporary) {
-            DemoCluster.delete(folder);
+            FileTree.discard(folder);
         }
     }
 
@@ -136,7 +137,7 @@ public final class RehearsalRoom {
         if (cluster == null) {
             destroyPools();
             if (temporary) {
-                DemoCluster.delete(folder);
+                FileTree.discard(folder);
             }
             return;
         }
@@ -151,7 +152,7 @@ public final class RehearsalRoom {
         // Without a cluster that uses them they would only be in the way: the log tells what happened.
         destroyPools();
         if (temporary && clean) {
-            DemoCluster.delete(folder);
+            FileTree.discard(folder);
         } else if (!clean && !(temporary && ending)) {
             narrator.say("Data and logs of the nodes are in " + folder);
         }

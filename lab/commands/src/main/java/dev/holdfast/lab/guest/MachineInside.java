@@ -3,7 +3,7 @@ package dev.holdfast.lab.guest;
 import dev.holdfast.cli.demo.DatabaseGuest;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.lab.demo.DemoCluster;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.lab.load.LoadSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ record MachineInside(String kind, List<String> imageOptions, int outerPort, int 
                         try {
                             return PostgresBranch.rows(folder, run);
                         } finally {
-                            DemoCluster.delete(folder);
+                            FileTree.discard(folder);
                         }
                     });
                 }

@@ -1,7 +1,7 @@
 package dev.holdfast.lab.guest;
 
 import dev.holdfast.cli.demo.DatabaseGuest;
-import dev.holdfast.lab.demo.DemoCluster;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.lab.demo.KeptBranch;
 import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class PostgresBranch {
             }
             return read(programs, folder.resolve("data"), run);
         } finally {
-            DemoCluster.delete(folder);
+            FileTree.discard(folder);
         }
     }
 

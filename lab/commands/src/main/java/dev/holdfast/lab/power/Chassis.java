@@ -1,5 +1,6 @@
 package dev.holdfast.lab.power;
 
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
@@ -9,7 +10,6 @@ import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
@@ -119,8 +119,7 @@ public final class Chassis implements AutoCloseable {
 
     private void show(boolean on) {
         try {
-            Path next = Files.writeString(folder.resolve("power.next"), on ? "1\n" : "0\n");
-            Files.move(next, folder.resolve("power"), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.replaceUnsynced(folder.resolve("power"), on ? "1\n" : "0\n");
         } catch (IOException failed) {
             throw Failure.failed(
                     "the BMC of " + node + " cannot write to " + folder + ": " + failed.getMessage(), failed);

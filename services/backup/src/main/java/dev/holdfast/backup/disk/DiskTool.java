@@ -1,5 +1,7 @@
 package dev.holdfast.backup.disk;
 
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,9 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A program of this machine that reads images. It runs in the folder of the image, so that no path can be taken for an option.
@@ -25,14 +26,8 @@ record DiskTool(Path program, Path folder) {
     private static final int MOST_TEXT_BYTES = 64 << 20;
     private static final int MOST_ERROR_BYTES = 4096;
 
-    /** The path of an ordinary user lacks the last two. */
     static Optional<Path> find(String name) {
-        return Stream.concat(
-                        Stream.of(String.valueOf(System.getenv("PATH")).split(":")), Stream.of("/usr/sbin", "/sbin"))
-                .filter(folder -> folder.startsWith("/"))
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return SearchPath.here().withSystemTools().find(name);
     }
 
     static DiskTool named(String name, String debianPackage, Path folder) throws DiskException {
@@ -48,24 +43,20 @@ record DiskTool(Path program, Path folder) {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(arguments);
         Path errors = folder.resolve("errors");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectOutput(output.toFile())
-                .redirectError(errors.toFile());
-        builder.environment().put("LC_ALL", "C.UTF-8");
-        builder.environment().put("DEBUGFS_PAGER", "__none__");
-        Process process = builder.start();
-        try {
-            process.getOutputStream().close();
-            if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw failed("it did not end within " + LIMIT.toHours() + " hours");
-            }
-        } finally {
-            process.destroyForcibly();
+        Command.Result ended = Command.of(command)
+                .within(LIMIT)
+                .with(process -> process.directory(folder.toFile())
+                        .redirectOutput(output.toFile())
+                        .redirectError(errors.toFile())
+                        .environment()
+                        .putAll(Map.of("LC_ALL", "C.UTF-8", "DEBUGFS_PAGER", "__none__")))
+                .runInterruptibly();
+        if (ended.timedOut()) {
+            throw failed("it did not end within " + LIMIT.toHours() + " hours");
         }
         List<String> said = beginning(errors, MOST_ERROR_BYTES).lines().toList();
-        if (process.exitValue() != 0) {
-            throw failed(said.isEmpty() ? "it ended with " + process.exitValue() : said.getFirst());
+        if (!ended.succeeded()) {
+            throw failed(said.isEmpty() ? "it ended with " + ended.status() : said.getFirst());
         }
         return said;
     }

@@ -4,11 +4,11 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.host.process.SearchPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -32,7 +32,7 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
     static NamedPaths of(GuestSpec spec, Placeholders values) {
         NamedPaths named = new NamedPaths(new TreeSet<>(), new TreeSet<>(discs(spec)));
         Map<String, String> environment = spec.environmentWith(values);
-        String path = environment.getOrDefault("PATH", nodesPath());
+        String path = environment.getOrDefault("PATH", SearchPath.inherited());
         environment.forEach((name, value) -> named.add(name + "=" + value, false));
         named.addCommand(
                 spec.machine() == null ? values.expand("command", spec.command()) : List.of("qemu-system-x86_64"),
@@ -41,11 +41,6 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
             named.addCommand(values.expand("probe.command", probe.command()), path);
         }
         return named;
-    }
-
-    /** What a guest inherits. */
-    static String nodesPath() {
-        return System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
     }
 
     /** The images of discs outside the volume that are on this node. */
@@ -59,16 +54,8 @@ record NamedPaths(Set<Path> code, Set<Path> other) {
                         .toList();
     }
 
-    /** Where a shell would find the program. */
-    static Optional<Path> find(String program, String path) {
-        return Stream.of(path.split(":"))
-                .map(folder -> Path.of(folder).resolve(program))
-                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
-    }
-
     private void addCommand(List<String> command, String path) {
-        find(command.getFirst(), path).ifPresent(program -> code.add(program.normalize()));
+        SearchPath.of(path).find(command.getFirst()).ifPresent(program -> code.add(program.normalize()));
         for (int i = 1; i < command.size(); i++) {
             add(command.get(i), BEFORE_CODE.contains(command.get(i - 1)));
         }

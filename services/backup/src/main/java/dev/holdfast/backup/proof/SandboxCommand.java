@@ -1,6 +1,7 @@
 package dev.holdfast.backup.proof;
 
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.host.process.SmallJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ record SandboxCommand(
 
     static void requireTools(Settings settings) throws NotProven {
         for (Map.Entry<String, String> tool : new TreeMap<>(PACKAGES).entrySet()) {
-            if (NamedPaths.find(tool.getKey(), settings.toolPath()).isEmpty()) {
+            if (SearchPath.of(settings.toolPath()).find(tool.getKey()).isEmpty()) {
                 throw new NotProven("this node has no program " + tool.getKey() + ": apt install " + tool.getValue());
             }
         }
@@ -98,7 +99,7 @@ record SandboxCommand(
         }
         all.addAll(List.of("prlimit", "--nproc=" + MOST_PROCESSES, "--core=0", "--"));
         all.addAll(List.of(
-                "env", "PATH=" + NamedPaths.nodesPath(), "HOME=/tmp", "USER=" + user.name(), "LOGNAME=" + user.name()));
+                "env", "PATH=" + SearchPath.inherited(), "HOME=/tmp", "USER=" + user.name(), "LOGNAME=" + user.name()));
         all.addAll(starter());
         return all;
     }

@@ -1,5 +1,7 @@
 package dev.holdfast.backup.proof;
 
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,7 +22,7 @@ final class SpareCertificate {
 
     /** Makes the pair in that folder, and gives the arguments for bwrap(1); none where the node has no such certificate. */
     static List<String> make(Path folder, Settings settings) throws IOException, InterruptedException {
-        Optional<Path> openssl = NamedPaths.find("openssl", settings.toolPath());
+        Optional<Path> openssl = SearchPath.of(settings.toolPath()).find("openssl");
         if (openssl.isEmpty()
                 || !Files.isRegularFile(CERTIFICATE, LinkOption.NOFOLLOW_LINKS)
                 || !Files.isDirectory(KEY.getParent())) {
@@ -28,7 +30,7 @@ final class SpareCertificate {
         }
         Path keys = Files.createDirectory(folder.resolve("private"));
         Path certificate = folder.resolve("certificate.pem");
-        int status = new ProcessBuilder(
+        int status = Command.of(
                         openssl.get().toString(),
                         "req",
                         "-x509",
@@ -43,10 +45,8 @@ final class SpareCertificate {
                         keys.resolve(KEY.getFileName()).toString(),
                         "-out",
                         certificate.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .waitFor();
+                .runInterruptibly()
+                .status();
         return status != 0
                 ? List.of()
                 : List.of(

@@ -1,5 +1,6 @@
 package dev.holdfast.backup.proof;
 
+import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.ControlGroup;
 import dev.holdfast.host.process.Markers;
 import dev.holdfast.host.process.ProcessEntry;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -102,15 +104,14 @@ final class Workspace {
             group.get().remove();
         }
         // Not Files.walk: a copy can make folders that are closed, or deeper than a path may be long.
-        Process removing = new ProcessBuilder(
+        Command removing = Command.of(
                         "/bin/sh",
                         "-c",
                         "rm -rf -- \"$0\" || { chmod -R u+rwx -- \"$0\"; rm -rf -- \"$0\"; }",
                         folder().toString())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        if (removing.onExit().join().exitValue() != 0) {
+                .unlimited();
+        // Also after a proof that was cancelled by an interrupt.
+        if (!CompletableFuture.supplyAsync(removing::attempt).join().succeeded()) {
             throw new IOException("the folder " + folder() + " cannot be deleted: delete it by hand");
         }
     }

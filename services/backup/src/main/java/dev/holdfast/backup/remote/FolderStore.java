@@ -2,6 +2,8 @@ package dev.holdfast.backup.remote;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -57,7 +59,8 @@ final class FolderStore implements TargetStore {
     public void makeFolders(String repository) throws BackupException {
         try {
             for (String type : List.of("data", "index", "keys", "locks", "snapshots")) {
-                PrivateFiles.makeFolder(folder.resolve(repository).resolve(type));
+                FileTree.createPrivate(folder.resolve(repository));
+            FileTree.createPrivate(folder.resolve(repository).resolve(type));
             }
         } catch (IOException unwritable) {
             throw unusable(unwritable);
@@ -68,7 +71,7 @@ final class FolderStore implements TargetStore {
     public void add(String path, byte[] content) throws BackupException {
         try {
             if (!Files.exists(folder.resolve(path))) {
-                PrivateFiles.replace(folder.resolve(path), content);
+                AtomicFile.replaceSecret(folder.resolve(path), content, _ -> {});
             }
         } catch (IOException unwritable) {
             throw unusable(unwritable);

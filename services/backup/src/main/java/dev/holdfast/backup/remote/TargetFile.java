@@ -4,8 +4,9 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.core.guest.ByteSizeText;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -94,8 +95,9 @@ public final class TargetFile {
 
     /** Writes the target's file on the node, with mode 600. */
     public static void install(NodeFolder node, Target target) throws IOException {
-        PrivateFiles.makeFolder(folder(node));
-        PrivateFiles.replace(path(node, target.name()), text(target).getBytes(StandardCharsets.UTF_8));
+        FileTree.createPrivate(folder(node).getParent());
+        FileTree.createPrivate(folder(node));
+        AtomicFile.replaceSecret(path(node, target.name()), text(target));
     }
 
     /** A file that needs no other: the certificate is in it. */

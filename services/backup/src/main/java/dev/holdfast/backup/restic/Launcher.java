@@ -5,25 +5,24 @@ import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetAddress;
 import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Starts restic for one repository: secrets in files, a clean environment, and bound to the life of this program. */
 final class Launcher {
@@ -80,17 +79,17 @@ final class Launcher {
     }
 
     void clean() {
-        WorkFolder.delete(folder);
+        FileTree.discard(folder);
     }
 
     private List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>();
         if (target.options().background()) {
             command.addAll(List.of("/bin/sh", "-c", DIE_FIRST, "sh"));
-            find("nice").ifPresent(nice -> command.addAll(List.of(nice.toString(), "-n", "10")));
+            SearchPath.here().find("nice").ifPresent(nice -> command.addAll(List.of(nice.toString(), "-n", "10")));
             // The lowest level of the normal class: in the idle class a busy guest could keep a backup from ever
             // ending.
-            find("ionice").ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));
+            SearchPath.here().find("ionice").ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));
         }
         command.add(program.toString());
         if (target.certificate() != null) {
@@ -130,21 +129,15 @@ final class Launcher {
 
     private static String askVersion(Path program) throws BackupException, InterruptedException {
         try {
-            Process process = new ProcessBuilder(program.toString(), "version")
-                    .redirectErrorStream(true)
-                    .start();
-            try (InputStream out = process.getInputStream()) {
-                String text = process.waitFor(30, TimeUnit.SECONDS)
-                        ? new String(out.readNBytes(200), StandardCharsets.UTF_8)
-                        : "";
-                Matcher version = Pattern.compile("^restic [0-9]\\S*").matcher(text);
-                if (version.find()) {
-                    return version.group();
-                }
-                throw new IOException("it names no version");
-            } finally {
-                process.destroyForcibly();
+            Command.Result said = Command.of(program.toString(), "version")
+                    .withErrors()
+                    .within(Duration.ofSeconds(30))
+                    .runInterruptibly();
+            Matcher version = Pattern.compile("^restic [0-9]\\S{0,100}").matcher(said.output());
+            if (version.find()) {
+                return version.group();
             }
+            throw new IOException("it names no version");
         } catch (IOException broken) {
             throw new BackupException(
                     Kind.NOT_SET_UP, program + " does not work (" + broken.getMessage() + "). Install restic again");
@@ -152,18 +145,9 @@ final class Launcher {
     }
 
     private static Path program(RunOptions options) throws BackupException {
-        return find(options.program())
+        return SearchPath.here().find(options.program())
                 .orElseThrow(() -> new BackupException(
                         Kind.NOT_SET_UP,
                         "restic is not installed on this machine. Install 0.14 or newer: apt-get install restic"));
-    }
-
-    private static Optional<Path> find(String program) {
-        return Stream.of(System.getenv()
-                        .getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin")
-                        .split(":"))
-                .map(folder -> Path.of(folder).resolve(program).toAbsolutePath())
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
     }
 }

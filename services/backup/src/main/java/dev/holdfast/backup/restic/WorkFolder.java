@@ -1,12 +1,12 @@
 package dev.holdfast.backup.restic;
 
+import dev.holdfast.host.file.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -30,25 +30,13 @@ public record WorkFolder(Path root) {
         root = root.toAbsolutePath();
     }
 
-    /** Deletes a folder with all that is in it, as far as it can. Follows no link. */
-    public static void delete(Path path) {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            forEachChild(path, WorkFolder::delete);
-        }
-        path.toFile().delete();
-    }
-
     /** A new folder with mode 700. Those that killed programs have left are deleted. */
     Path newRun() throws IOException {
-        if (!Files.isDirectory(root)) {
-            Files.createDirectories(root.getParent());
-            Files.createDirectories(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
+        FileTree.createPrivate(root);
         for (Path child : children(root)) {
             Matcher run = RUN.matcher(child.getFileName().toString());
             if (run.matches() && ProcessHandle.of(Long.parseLong(run.group(1))).isEmpty()) {
-                delete(child);
+                FileTree.discard(child);
             }
         }
         return Files.createTempDirectory(root, "run-" + ProcessHandle.current().pid() + "-");
@@ -67,7 +55,7 @@ public record WorkFolder(Path root) {
                 .toList()) {
             long size = size(cache);
             if (kept + size > mostBytes) {
-                delete(cache);
+                FileTree.discard(cache);
             } else {
                 kept += size;
             }

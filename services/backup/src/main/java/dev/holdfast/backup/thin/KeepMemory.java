@@ -2,12 +2,11 @@ package dev.holdfast.backup.thin;
 
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -33,11 +32,7 @@ record KeepMemory(Path file) {
         if (Files.exists(file) && Files.readString(file).equals(text)) {
             return;
         }
-        Files.createDirectories(file.getParent());
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(draft);
-        Files.writeString(draft, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.replace(file, text);
     }
 
     /** As in a guest's file. */

@@ -1,12 +1,12 @@
 package dev.holdfast.backup.thin;
 
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -48,14 +48,9 @@ public record Space(long free, long total, Instant at) {
     }
 
     private static void replace(Path note, byte[] text, Ownership owner) throws IOException {
-        Path draft = Files.createTempFile(note.getParent(), "config", ".new");
-        try {
-            Files.write(draft, text, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+        AtomicFile.replaceSecret(note, text, draft -> {
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
             owner.give(draft);
-            Files.move(draft, note, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
+        });
     }
 }

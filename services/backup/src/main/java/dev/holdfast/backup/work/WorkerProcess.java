@@ -28,7 +28,7 @@ public final class WorkerProcess {
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     private static final Duration LAST_LINE_WITHIN = Duration.ofSeconds(10);
     /** By name: the class needs the jar of backups, which a supervisor of an older release does not give the node. */
-    private static final String MAIN = "dev.holdfast.node.backup.WorkerMain";
+    private static final String MAIN = ProofWorker.class.getName();
 
     private final Process process;
     /** A write to a worker that does not read must not hold up the watching. */

@@ -11,6 +11,7 @@ import dev.holdfast.host.process.Markers;
 import dev.holdfast.host.process.ProcessEntry;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ProcessTable;
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
 import java.io.File;
@@ -72,7 +73,7 @@ final class ProofNode implements Prover.Host, BackupSource {
 
     static void assumeTools() {
         Assumptions.assumeTrue(
-                NamedPaths.find("bwrap", SETTINGS.toolPath()).isPresent(),
+                SearchPath.of(SETTINGS.toolPath()).find("bwrap").isPresent(),
                 "bubblewrap is not installed; infra/ci/prepare installs it (apt-get install bubblewrap)");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.backup.TestTarget;
 import dev.holdfast.backup.restic.Repository;
-import dev.holdfast.backup.restic.WorkFolder;
+import dev.holdfast.host.file.FileTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +65,7 @@ class CatalogueTest {
         Catalogue catalogue = new Catalogue(vault.fullRights(), work);
         catalogue.admit("db");
         assertThat(catalogue.renew("db")).isFalse();
-        WorkFolder.delete(vault.folder().resolve("db"));
+        FileTree.discard(vault.folder().resolve("db"));
 
         catalogue.admit("db");
         assertThat(vault.folder().resolve("db")).doesNotExist();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.backup.TestTarget;
 import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.backup.restic.WorkFolder;
 import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
+import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -105,7 +105,7 @@ class BackupTargetCommandTest {
         assertThat(run(1, "set", file)).contains("installed with another password");
         run(0, "set", file, "--force");
 
-        WorkFolder.delete(vault.folder().resolve("_holdfast"));
+        FileTree.discard(vault.folder().resolve("_holdfast"));
         assertThat(run(1, "set", file)).contains("is empty now");
         assertThat(vault.folder()).isEmptyDirectory();
     }
@@ -116,7 +116,7 @@ class BackupTargetCommandTest {
         TargetFile.install(new NodeFolder(data.resolve("a")), vault.target());
         new Catalogue(vault.target(), data.resolve("work")).admit("db");
         assertThat(run(1, "renew", "vault", "db")).contains("Nothing was changed");
-        WorkFolder.delete(vault.folder().resolve("db"));
+        FileTree.discard(vault.folder().resolve("db"));
 
         run(0, "renew", "vault", "db");
 

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.config;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ public record AppliedAddresses(long version, Map<String, String> byNode) {
     }
 
     public void write(NodeFolder folder) throws IOException {
-        DurableFile.replace(file(folder), VERSION + "=" + version + "\n"
+        AtomicFile.replace(file(folder), VERSION + "=" + version + "\n"
                 + byNode.entrySet().stream().map(node -> node.getKey() + "=" + node.getValue() + "\n").collect(Collectors.joining()));
     }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.config;
 
 import dev.holdfast.core.node.NonVoter;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -78,7 +78,7 @@ public final class ConfigFile {
 
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
     public static void write(Path file, ClusterConfig config) throws IOException {
-        DurableFile.replace(file, dump(fields(config)));
+        AtomicFile.replace(file, dump(fields(config)));
     }
 
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
@@ -95,7 +95,7 @@ public final class ConfigFile {
             allowedPrograms(file).ifPresent(programs -> fields.put(ALLOWED_PROGRAMS, programs));
             watchdog(file).ifPresent(device -> fields.put(WATCHDOG, device.toString()));
         }
-        DurableFile.replace(file, dump(fields));
+        AtomicFile.replace(file, dump(fields));
     }
 
     private static ClusterConfig cluster(Map<String, Object> fields, Set<String> more) {

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.config;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ public record MachineIdentity(UUID machineId, UUID bootId, long bootCounter) {
 
     /** Writes durably: an identity that a power loss could take back would be worth nothing. */
     public void write(Path file) throws IOException {
-        DurableFile.replace(file,
+        AtomicFile.replace(file,
                 "machineId=" + machineId + "\nbootId=" + bootId + "\nbootCounter=" + bootCounter + "\n");
     }
 

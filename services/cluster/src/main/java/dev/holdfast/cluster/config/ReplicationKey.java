@@ -1,7 +1,8 @@
 package dev.holdfast.cluster.config;
 
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -94,30 +95,17 @@ public final class ReplicationKey {
     }
 
     private void generate() throws IOException {
-        Process keygen = start();
-        keygen.getOutputStream().close();
-        String said = new String(keygen.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        try {
-            if (keygen.waitFor() != 0) {
-                throw new IOException("ssh-keygen could not create the key " + privateKey + ": " + said.replace('\n', ' '));
-            }
-        } catch (InterruptedException interrupted) {
-            keygen.destroyForcibly();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
+        if (!SearchPath.here().has("ssh-keygen")) {
+            throw new IOException("ssh-keygen cannot be started (install openssh-client)");
         }
-    }
-
-    private Process start() throws IOException {
-        try {
-            return new ProcessBuilder(
-                            "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "holdfast-" + config.node(),
-                            "-f", privateKey.toString())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException missing) {
+        Command.Result keygen = Command.of(
+                        "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "holdfast-" + config.node(),
+                        "-f", privateKey.toString())
+                .withErrors()
+                .run();
+        if (!keygen.succeeded()) {
             throw new IOException(
-                    "ssh-keygen cannot be started (install openssh-client): " + missing.getMessage(), missing);
+                    "ssh-keygen could not create the key " + privateKey + ": " + keygen.output().strip().replace('\n', ' '));
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -77,7 +77,7 @@ public final class HostsFile {
     }
 
     private static void write(Path file, Map<String, String> hosts) throws IOException {
-        DurableFile.replace(file, hosts.entrySet().stream()
+        AtomicFile.replace(file, hosts.entrySet().stream()
                 .map(host -> host.getValue() + " " + host.getKey() + "\n")
                 .collect(Collectors.joining()));
     }

@@ -2,6 +2,8 @@ package dev.holdfast.cluster.security;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.messaging.security.AccessList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +24,11 @@ public record AuthorityFiles(ClusterSecrets secrets) {
 
     /** Keeps a list that is in force. A new key that waited for it takes the place of the old one. */
     public void keep(AccessList list) throws IOException {
-        SecretFile.makeFolder(secrets.folder());
-        SecretFile.replace(secrets.authority(), String.join("", list.authorities()));
-        SecretFile.replace(AccessList.beside(secrets.authority()), list.json());
+        FileTree.createPrivate(secrets.folder());
+        AtomicFile.replaceSecret(secrets.authority(), String.join("", list.authorities()));
+        AtomicFile.replaceSecret(AccessList.beside(secrets.authority()), list.json());
         if (isKeyOfNewest(waitingKey(), list)) {
-            SecretFile.replace(secrets.authorityKey(), Files.readString(waitingKey()));
+            AtomicFile.replaceSecret(secrets.authorityKey(), Files.readString(waitingKey()));
             Files.delete(waitingKey());
         }
     }
@@ -64,8 +66,8 @@ public record AuthorityFiles(ClusterSecrets secrets) {
      */
     public String prepare(ClusterConfig config, long number) throws IOException {
         Authority made = Authority.create("CN=authority " + number + ",O=" + config.name());
-        SecretFile.makeFolder(secrets.folder());
-        SecretFile.replace(waitingKey(), made.keyPem());
+        FileTree.createPrivate(secrets.folder());
+        AtomicFile.replaceSecret(waitingKey(), made.keyPem());
         return made.certificatePem();
     }
 
@@ -78,8 +80,8 @@ public record AuthorityFiles(ClusterSecrets secrets) {
         Authority authority = signing(config);
         Map<String, String> issuers = new TreeMap<>();
         for (Map.Entry<String, String> node : nodeKeys.entrySet()) {
-            SecretFile.makeFolder(secrets.signingKeyOf(node.getKey()).getParent());
-            SecretFile.replace(secrets.signingKeyOf(node.getKey()), node.getValue() + "\n");
+            FileTree.createPrivate(secrets.signingKeyOf(node.getKey()).getParent());
+            AtomicFile.replaceSecret(secrets.signingKeyOf(node.getKey()), node.getValue() + "\n");
             issuers.put(node.getKey(), authority.issuerFor(Holder.issuer(config, node.getKey(), node.getValue()), node.getValue()));
         }
         return issuers;

@@ -1,6 +1,8 @@
 package dev.holdfast.cluster.security;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.NodeCertificate;
@@ -81,14 +83,14 @@ public record ClusterSecrets(Path folder) {
         if (Files.exists(authorityKey())) {
             throw new IOException(authorityKey() + " already exists");
         }
-        SecretFile.makeFolder(folder);
-        SecretFile.makeFolder(folder.resolve("nodes"));
+        FileTree.createPrivate(folder);
+        FileTree.createPrivate(folder.resolve("nodes"));
         Authority made = Authority.create("CN=authority,O=" + config.name());
         new AuthorityFiles(this).keep(AccessList.NONE.withAuthorities(List.of(made.certificatePem()), "").withEncryptedCopies());
-        SecretFile.replace(authorityKey(), made.keyPem());
+        AtomicFile.replaceSecret(authorityKey(), made.keyPem());
         issueAdministrator(config, Authority.VALID);
         for (String user : USERS) {
-            SecretFile.replace(passwordOf(user), newPassword());
+            AtomicFile.replaceSecret(passwordOf(user), newPassword());
         }
     }
 
@@ -98,16 +100,16 @@ public record ClusterSecrets(Path folder) {
      * @throws IOException if the authority's key is not here, or the node's folder cannot be written
      */
     public void equip(NodeSecrets node, ClusterConfig config, String name) throws IOException {
-        SecretFile.makeFolder(node.folder());
+        FileTree.createPrivate(node.folder());
         if (!Files.exists(node.signingKey())) {
             if (!Files.exists(waitingKey(name))) {
                 makeSigningKey(name);
             }
-            SecretFile.replace(node.signingKey(), Files.readString(waitingKey(name)));
+            AtomicFile.replaceSecret(node.signingKey(), Files.readString(waitingKey(name)));
             Files.delete(waitingKey(name));
         }
         AccessList list = new AuthorityFiles(this).accessList();
-        SecretFile.replace(AccessList.beside(node.authority()), list.json());
+        AtomicFile.replaceSecret(AccessList.beside(node.authority()), list.json());
         issue(node, config, name, Authority.VALID);
         new OwnCertificates(config, name, node).renew(list, Instant.now(), true);
     }
@@ -119,16 +121,16 @@ public record ClusterSecrets(Path folder) {
      * @throws IOException if the authority's key is not here, or the node's folder cannot be written
      */
     public void issue(NodeSecrets node, ClusterConfig config, String name, Duration valid) throws IOException {
-        SecretFile.makeFolder(node.folder());
+        FileTree.createPrivate(node.folder());
         Authority authority = new AuthorityFiles(this).signing(config);
         String key = Files.readString(signingKeyOf(name));
-        SecretFile.replace(node.authority(), Files.readString(authority()));
+        AtomicFile.replaceSecret(node.authority(), Files.readString(authority()));
         if (authority.allowsIssuers()) {
-            SecretFile.replace(node.issuer(), authority.issuerFor(Holder.issuer(config, name, key), key));
+            AtomicFile.replaceSecret(node.issuer(), authority.issuerFor(Holder.issuer(config, name, key), key));
         }
         for (ServiceName service : servicesOf(config, name)) {
             Holder holder = Holder.service(config, name, service.toString(), NodeCertificate.fingerprint(key));
-            SecretFile.replace(node.identity(service), authority.issue(holder, valid));
+            AtomicFile.replaceSecret(node.identity(service), authority.issue(holder, valid));
         }
     }
 
@@ -146,10 +148,10 @@ public record ClusterSecrets(Path folder) {
     public void issueUser(ClusterConfig config, String user, Path file, Duration valid) throws IOException {
         String made = new AuthorityFiles(this).signing(config).issue(Holder.user(config, user), valid);
         // Without its key: whoever has lost the file still finds the serial number to revoke.
-        SecretFile.makeFolder(issued());
-        SecretFile.replace(issued().resolve(Pem.certificates(made).getFirst().getSerialNumber().toString(16) + ".crt"),
+        FileTree.createPrivate(issued());
+        AtomicFile.replaceSecret(issued().resolve(Pem.certificates(made).getFirst().getSerialNumber().toString(16) + ".crt"),
                 Pem.encode(Pem.CERTIFICATE, Pem.decode(made, Pem.CERTIFICATE)));
-        SecretFile.replace(file.toAbsolutePath(), made);
+        AtomicFile.replaceSecret(file.toAbsolutePath(), made);
     }
 
     /** Holds the certificates that were made for users. */
@@ -166,8 +168,8 @@ public record ClusterSecrets(Path folder) {
 
     /** Writes a password that the brokers know by now. */
     public void keepPassword(String user, String password) throws IOException {
-        SecretFile.makeFolder(folder);
-        SecretFile.replace(passwordOf(user), password);
+        FileTree.createPrivate(folder);
+        AtomicFile.replaceSecret(passwordOf(user), password);
     }
 
     /** Made before the node has a folder, so that the settings can name it before the node writes anything. */
@@ -181,9 +183,9 @@ public record ClusterSecrets(Path folder) {
     public void makeSigningKey(String name) throws IOException {
         try {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            SecretFile.makeFolder(folder.resolve("nodes"));
-            SecretFile.replace(waitingKey(name), Pem.encode(Pem.PRIVATE_KEY, pair.getPrivate().getEncoded()));
-            SecretFile.replace(
+            FileTree.createPrivate(folder.resolve("nodes"));
+            AtomicFile.replaceSecret(waitingKey(name), Pem.encode(Pem.PRIVATE_KEY, pair.getPrivate().getEncoded()));
+            AtomicFile.replaceSecret(
                     signingKeyOf(name), Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()) + "\n");
         } catch (GeneralSecurityException impossible) {
             throw new IOException("this JDK cannot create Ed25519 keys: " + impossible.getMessage(), impossible);

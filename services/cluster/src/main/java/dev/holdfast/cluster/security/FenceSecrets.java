@@ -1,6 +1,8 @@
 package dev.holdfast.cluster.security;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -68,9 +70,9 @@ public record FenceSecrets(Path folder) {
         refusal(value).ifPresent(why -> {
             throw new IllegalArgumentException(why);
         });
-        SecretFile.makeFolder(folder.getParent());
-        SecretFile.makeFolder(folder);
-        SecretFile.replace(file, value + "\n");
+        FileTree.createPrivate(folder.getParent());
+        FileTree.createPrivate(folder);
+        AtomicFile.replaceSecret(file, value + "\n");
     }
 
     /** @throws IOException with a message that says what to do */

@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.security;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.NodeCertificate;
 import java.io.IOException;
@@ -37,14 +38,14 @@ public final class OwnCertificates {
     /** Brings the node's files up to a newer access list. The list itself comes last, so that a power cut has all done again. */
     public synchronized void apply(AccessList list, Instant now) throws IOException {
         if (!list.authorities().isEmpty()) {
-            SecretFile.replace(secrets.authority(), String.join("", list.authorities()));
+            AtomicFile.replaceSecret(secrets.authority(), String.join("", list.authorities()));
         }
         String issuer = list.issuers().get(node);
         if (issuer != null && Authority.among(issuer, secrets.signingKey()).isPresent()) {
-            SecretFile.replace(secrets.issuer(), issuer);
+            AtomicFile.replaceSecret(secrets.issuer(), issuer);
         }
         renew(list, now, !list.lifetime().equals(secrets.accessList().lifetime()));
-        SecretFile.replace(AccessList.beside(secrets.authority()), list.json());
+        AtomicFile.replaceSecret(AccessList.beside(secrets.authority()), list.json());
     }
 
     synchronized boolean renew(AccessList list, Instant now, boolean all) throws IOException {
@@ -63,7 +64,7 @@ public final class OwnCertificates {
         Instant begin = own.getNotBefore().toInstant();
         Instant end = (now.isAfter(begin) ? now : begin).plus(list.lifetime());
         for (String name : due) {
-            SecretFile.replace(secrets.identity(name),
+            AtomicFile.replaceSecret(secrets.identity(name),
                     issuer.issue(Holder.service(config, node, name, machine), begin, end) + issuer.certificatePem());
         }
         return true;

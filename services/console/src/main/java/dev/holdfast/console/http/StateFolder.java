@@ -1,14 +1,13 @@
 package dev.holdfast.console.http;
 
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Supplier;
 
 /** What a console keeps from one start to the next. Only its owner may read the files. */
@@ -34,18 +33,8 @@ public record StateFolder(Path root) {
 
     /** A reader sees the old content or the new, also after a power cut. */
     public void replace(String name, String content) throws IOException {
-        if (!Files.isDirectory(root)) {
-            Files.createDirectories(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
-        Path next = Files.createTempFile(
-                root, "next-", "", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try {
-            Files.writeString(next, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(next, root.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(next);
-        }
+        FileTree.createPrivate(root);
+        AtomicFile.replaceSecret(root.resolve(name), content);
     }
 
     /** Of a file that a person may have saved with any editor: UTF-8 or UTF-16, without the space around it. */

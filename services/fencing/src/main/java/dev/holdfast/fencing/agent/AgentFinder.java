@@ -1,12 +1,11 @@
 package dev.holdfast.fencing.agent;
 
-import java.nio.file.Files;
+import dev.holdfast.host.process.SearchPath;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds fence agents and their tools by name.
@@ -32,13 +31,9 @@ public record AgentFinder(List<Path> folders) {
         folders = List.copyOf(folders);
     }
 
-    /** Looks on the PATH of this process, then in /usr/sbin. */
+    /** Looks on the PATH of this process, then in /usr/sbin and /sbin. */
     public static AgentFinder here() {
-        String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin";
-        return new AgentFinder(Stream.of(path.split(":"))
-                .map(Path::of)
-                .filter(Path::isAbsolute)
-                .toList());
+        return new AgentFinder(SearchPath.here().withSystemTools().folders());
     }
 
     /** Whether an agent may have this name. No other program is ever run as one. */
@@ -52,9 +47,6 @@ public record AgentFinder(List<Path> folders) {
 
     /** @param name a name, or an absolute path */
     public Optional<Path> program(String name) {
-        return folders.stream()
-                .map(folder -> folder.resolve(name))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+        return new SearchPath(folders).find(name);
     }
 }

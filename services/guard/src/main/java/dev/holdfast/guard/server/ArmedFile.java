@@ -1,7 +1,7 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class ArmedFile {
     /** On disk when it returns. */
     void write(Incarnation incarnation) {
         try {
-            DurableFile.replace(file, machine + " " + incarnation + "\n");
+            AtomicFile.replace(file, machine + " " + incarnation + "\n");
         } catch (IOException cannot) {
             throw new UncheckedIOException("the armed incarnation cannot be saved", cannot);
         }

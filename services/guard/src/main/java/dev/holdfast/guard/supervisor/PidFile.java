@@ -1,10 +1,10 @@
 package dev.holdfast.guard.supervisor;
 
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /** run/NAME.pid with {@code pid starttime}, so that whoever kills by it can never hit another process. */
@@ -30,9 +30,7 @@ public final class PidFile {
     }
 
     void write(ProcessIdentity process) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(next, process + "\n");
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.replaceUnsynced(file, process + "\n");
     }
 
     void remove() throws IOException {

@@ -1,18 +1,12 @@
 package dev.holdfast.host.file;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -95,53 +89,5 @@ public final class Durable {
         write(next, ByteBuffer.wrap(content));
         sync(next);
         rename(next, file);
-    }
-
-    /** Deletes a directory with everything in it, whatever its modes; nothing if it is not there. */
-    public static void deleteTree(Path directory) throws IOException {
-        try {
-            Files.walkFileTree(directory, new Delete());
-        } catch (NoSuchFileException gone) {
-            if (Files.exists(directory, NOFOLLOW_LINKS)) {
-                throw gone;
-            }
-        }
-    }
-
-    private static final class Delete extends SimpleFileVisitor<Path> {
-
-        @Override
-        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
-            if (!Files.isWritable(directory)) {
-                Files.setPosixFilePermissions(directory, OWN);
-            }
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult visitFileFailed(Path file, IOException cause) throws IOException {
-            // A read-only or closed directory of the guest: open it and go in again.
-            if (!Files.isDirectory(file, NOFOLLOW_LINKS)) {
-                throw cause;
-            }
-            Files.setPosixFilePermissions(file, OWN);
-            Files.walkFileTree(file, this);
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult postVisitDirectory(Path directory, IOException failure) throws IOException {
-            if (failure != null) {
-                throw failure;
-            }
-            Files.delete(directory);
-            return FileVisitResult.CONTINUE;
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import dev.holdfast.host.process.Linkage;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -34,11 +35,10 @@ public abstract class LinuxCalls implements AutoCloseable {
 
     static final int MOST_BYTES = 64 * 1024;
 
-    private static final Linker LINKER = Linker.nativeLinker();
     private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
-    private static final MethodHandle STRERROR = function("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));
+    private static final MethodHandle STRERROR = Linkage.call("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));
 
     final Arena arena = Arena.ofConfined();
     final MemorySegment state = arena.allocate(STATE);
@@ -110,15 +110,7 @@ public abstract class LinuxCalls implements AutoCloseable {
     static MethodHandle call(String name, FunctionDescriptor shape, Linker.Option... options) {
         List<Linker.Option> all = new ArrayList<>(List.of(options));
         all.add(Linker.Option.captureCallState("errno"));
-        return function(name, shape, all.toArray(Linker.Option[]::new));
-    }
-
-    @SuppressWarnings("restricted") // Every program of ours is started with --enable-native-access.
-    static MethodHandle function(String name, FunctionDescriptor shape, Linker.Option... options) {
-        MemorySegment address = LINKER.defaultLookup()
-                .find(name)
-                .orElseThrow(() -> new IllegalStateException("the C library has no " + name + "(): Linux is needed"));
-        return LINKER.downcallHandle(address, shape, options);
+        return Linkage.call(name, shape, all.toArray(Linker.Option[]::new));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.holdfast.host.file;
 
+import dev.holdfast.host.process.Linkage;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -47,10 +48,7 @@ public final class PipeCapacity {
         }
     }
 
-    @SuppressWarnings("restricted") // Every program of ours is started with --enable-native-access.
     private static MethodHandle function(String name, FunctionDescriptor type, int firstVariadic) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name), type, Linker.Option.firstVariadicArg(firstVariadic));
+        return Linkage.call(name, type, Linker.Option.firstVariadicArg(firstVariadic));
     }
 }

@@ -4,11 +4,10 @@ import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.core.guest.Violation;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Which numbers the names of an account stand for on this node, wherever it keeps its accounts (nsswitch.conf(5)). */
@@ -79,29 +78,17 @@ public final class AccountLookup {
     /** The first line that it says; empty if it found nothing. */
     private static Optional<String> ask(String... command) throws IOException {
         String said = String.join(" ", command);
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            process.getOutputStream().close();
-            // One entry fits into the pipe, so it can be waited for before it is read.
-            if (!process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("'" + said + "' did not answer within " + LONGEST_SECONDS
-                        + " s: check the services listed in /etc/nsswitch.conf");
-            }
-            if (process.exitValue() == NOT_FOUND) {
-                return Optional.empty();
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException("'" + said + "' ended with status " + process.exitValue());
-            }
-            String lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return lines.lines().findFirst();
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while '" + said + "' answered", ending);
-        } finally {
-            process.destroyForcibly();
+        Command.Result answer = Command.of(command).within(Duration.ofSeconds(LONGEST_SECONDS)).run();
+        if (answer.timedOut()) {
+            throw new IOException("'" + said + "' did not answer within " + LONGEST_SECONDS
+                    + " s: check the services listed in /etc/nsswitch.conf");
         }
+        if (answer.status() == NOT_FOUND) {
+            return Optional.empty();
+        }
+        if (!answer.succeeded()) {
+            throw new IOException("'" + said + "' ended with status " + answer.status());
+        }
+        return answer.output().lines().findFirst();
     }
 }

@@ -9,7 +9,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 
 /** Finds functions of the C library and reads errno after them. */
-final class Linkage {
+public final class Linkage {
 
     static final StructLayout ERRNO_LAYOUT = Linker.Option.captureStateLayout();
     static final Linker.Option WITH_ERRNO = Linker.Option.captureCallState("errno");
@@ -18,7 +18,7 @@ final class Linkage {
     private Linkage() {}
 
     @SuppressWarnings("restricted") // Every program of ours is started with --enable-native-access.
-    static MethodHandle call(String name, FunctionDescriptor shape, Linker.Option... options) {
+    public static MethodHandle call(String name, FunctionDescriptor shape, Linker.Option... options) {
         Linker linker = Linker.nativeLinker();
         MemorySegment address = linker.defaultLookup()
                 .find(name)

@@ -1,7 +1,5 @@
 package dev.holdfast.host.process;
 
-import java.io.File;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +23,11 @@ public final class ParentBound {
 
     /** Looks which tools this machine has: setpriv with --pdeathsig, and setsid. Starts a short process. */
     public static ParentBound detect() {
-        return new ParentBound(works("setpriv", "--pdeathsig", "KILL", "--", "true"), onPath("setsid"));
+        return new ParentBound(
+                Command.of("setpriv", "--pdeathsig", "KILL", "--", "true")
+                        .attempt()
+                        .succeeded(),
+                SearchPath.here().has("setsid"));
     }
 
     /** Whether the kernel will kill the process when its parent dies; if not, somebody else has to. */
@@ -60,34 +62,5 @@ public final class ParentBound {
                 "/bin/sh", "-c", CHECK, Long.toString(ProcessHandle.current().pid())));
         wrapped.addAll(command);
         return wrapped;
-    }
-
-    private static boolean works(String... command) {
-        if (!onPath(command[0])) {
-            return false;
-        }
-        try {
-            return new ProcessBuilder(command)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException cannotRun) {
-            return false;
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static boolean onPath(String tool) {
-        String path = System.getenv("PATH");
-        for (String folder : path == null ? new String[0] : path.split(":")) {
-            if (new File(folder, tool).canExecute()) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -3,13 +3,11 @@ package dev.holdfast.node.disk;
 import dev.holdfast.broker.BrokerStorage;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.node.broker.QuorumJoin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** The broker's part of a node that joins anew: what is there is moved aside, and the broker copies all from the others. */
 final class BrokerFolder {
@@ -35,29 +33,16 @@ final class BrokerFolder {
     void makeAnew(String givenUp) throws IOException {
         if (!givenUp.equals(NONE) && directoryId().equals(givenUp)) {
             Path aside = folder.root().resolve("kafka-older");
-            delete(aside);
+            FileTree.delete(aside);
             Files.move(folder.kafka(), aside);
         }
         // The decision maker's state is copied anew too.
-        delete(folder.root().resolve("streams"));
+        FileTree.delete(folder.root().resolve("streams"));
         if (!BrokerStorage.isFormatted(folder.kafka())) {
-            delete(folder.kafka());
+            FileTree.delete(folder.kafka());
             Files.createDirectories(folder.kafka());
             QuorumJoin.order(folder);
             BrokerStorage.formatToJoin(config, folder.kafka());
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        List<Path> all;
-        try (Stream<Path> found = Files.walk(tree)) {
-            all = found.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path each : all) {
-            Files.delete(each);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.node.disk;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class DiskId {
     }
 
     static void write(Path machineFolder, String disk) throws IOException {
-        DurableFile.replace(file(machineFolder), disk + "\n");
+        AtomicFile.replace(file(machineFolder), disk + "\n");
     }
 
     private static Path file(Path machineFolder) {

@@ -1,6 +1,6 @@
 package dev.holdfast.node.disk;
 
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -57,7 +57,7 @@ public record JoinAnew(String disk, String directory, String why) {
     }
 
     private void write(Path machineFolder) throws IOException {
-        DurableFile.replace(file(machineFolder), "disk=" + disk + "\n"
+        AtomicFile.replace(file(machineFolder), "disk=" + disk + "\n"
                 + (directory == null ? "" : "directory=" + directory + "\n")
                 + "why=" + why.replace("\\", "/").replace('\n', ' ') + "\n");
     }

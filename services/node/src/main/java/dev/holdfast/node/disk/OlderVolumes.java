@@ -1,7 +1,7 @@
 package dev.holdfast.node.disk;
 
 import dev.holdfast.core.volume.FoundBranch;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ public final class OlderVolumes {
     }
 
     static void order(Path machineFolder) throws IOException {
-        DurableFile.replace(mark(machineFolder), "");
+        AtomicFile.replace(mark(machineFolder), "");
     }
 
     /** Does what was ordered and not done yet. Nothing may run on any volume here. */

@@ -7,16 +7,18 @@ import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.host.process.AccountLookup;
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -150,12 +151,8 @@ final class Installed {
         }
         String name = command.getFirst();
         String path = guest.environment().get("PATH");
-        List<String> folders = path == null ? USUAL_PATH : List.of(path.split(":"));
-        paths.add(name.contains("/") ? name : folders.stream()
-                .map(folder -> folder + "/" + name)
-                .filter(candidate -> Files.isExecutable(Path.of(candidate)))
-                .findFirst()
-                .orElse(name));
+        SearchPath folders = SearchPath.of(path == null ? String.join(":", USUAL_PATH) : path);
+        paths.add(name.contains("/") ? name : folders.find(name).map(Path::toString).orElse(name));
     }
 
     /** What is at each path. The tools of packages are asked once for all: each start of them costs. */
@@ -245,15 +242,7 @@ final class Installed {
     /** Its lines; none if there is no such program, or it does not answer. */
     private static List<String> ask(List<String> command) {
         try {
-            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            try {
-                process.getOutputStream().close();
-                process.onExit().orTimeout(ANSWERS_WITHIN_SECONDS, TimeUnit.SECONDS)
-                        .exceptionally(late -> process.destroyForcibly());
-                return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-            } finally {
-                process.destroyForcibly();
-            }
+            return Command.of(command).within(Duration.ofSeconds(ANSWERS_WITHIN_SECONDS)).run().output().lines().toList();
         } catch (IOException notHere) {
             return List.of();
         }

@@ -6,7 +6,7 @@ import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.links.LinkStatus;
 import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.core.node.NonVoter;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +76,7 @@ final class LinksControl implements AutoCloseable {
 
     private void publish() throws IOException {
         Files.createDirectories(folder.links());
-        DurableFile.replace(folder.links().resolve(LinksClient.ENDPOINT), socket + "\n");
+        AtomicFile.replace(folder.links().resolve(LinksClient.ENDPOINT), socket + "\n");
     }
 
     /** Whoever cleans the temporary folder removes the socket, too: then there is another one. */

@@ -2,7 +2,8 @@ package dev.holdfast.node.links;
 
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.InvalidConfig;
-import dev.holdfast.node.process.PidFile;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class LinksMain {
     private static void run(ClusterFolder folder) throws IOException, InterruptedException {
         Links links = Links.open(folder);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(links), "links-stop"));
-        PidFile.write(folder.links().resolve("links.pid"));
+        AtomicFile.replace(folder.links().resolve("links.pid"), ProcessIdentity.self() + "\n");
         System.out.println("links ready: " + links.description());
         if (!links.join()) {
             // A defect: without its relays this process would accept nothing and still hold the control socket.

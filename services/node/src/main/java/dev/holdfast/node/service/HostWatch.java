@@ -1,6 +1,7 @@
 package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.host.lookup.NodeMemory;
 import dev.holdfast.qemu.command.HardwareVirtualization;
 import dev.holdfast.qemu.command.QemuProgram;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,8 +24,6 @@ final class HostWatch implements AutoCloseable {
 
     /** Somebody who adds a bridge or installs QEMU waits no longer. */
     private static final Duration EVERY = Duration.ofSeconds(30);
-
-    private static final Pattern MEMORY = Pattern.compile("MemTotal: *([0-9]+) kB");
 
     private final QemuVersion qemu = new QemuVersion();
     private final Thread thread = Thread.ofPlatform().daemon().name("host-watch").start(this::watch);
@@ -57,7 +54,7 @@ final class HostWatch implements AutoCloseable {
 
     private void look() throws InterruptedException {
         try {
-            MachineHost found = new MachineHost(qemu(), HardwareVirtualization.isThere(), memory(), bridges());
+            MachineHost found = new MachineHost(qemu(), HardwareVirtualization.isThere(), NodeMemory.now().total(), bridges());
             if (!found.equals(newest)) {
                 LOG.info("for virtual machines: QEMU {}, KVM {}, bridges {}", found.qemu(), found.kvm(), found.bridges());
             }
@@ -71,11 +68,6 @@ final class HostWatch implements AutoCloseable {
     private String qemu() throws InterruptedException {
         Optional<QemuProgram> program = QemuProgram.find();
         return program.isEmpty() ? null : qemu.of(program.get().path());
-    }
-
-    private static long memory() throws IOException {
-        Matcher total = MEMORY.matcher(Files.readString(Path.of("/proc/meminfo")));
-        return total.find() ? Long.parseLong(total.group(1)) << 10 : 0;
     }
 
     /** The kernel gives each bridge a folder of that name. */

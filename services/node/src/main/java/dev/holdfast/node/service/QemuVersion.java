@@ -1,12 +1,11 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.host.process.Command;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,17 +36,8 @@ final class QemuVersion {
     }
 
     private static String ask(Path program) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(program.toString(), "--version")
-                .redirectErrorStream(true)
-                .start();
-        try {
-            if (!process.waitFor(ANSWERS_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                return null;
-            }
-            Matcher told = VERSION.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-            return told.find() ? told.group(1) : null;
-        } finally {
-            process.destroyForcibly();
-        }
+        Command asking = Command.of(program.toString(), "--version").withErrors().within(ANSWERS_WITHIN);
+        Matcher told = VERSION.matcher(asking.runInterruptibly().output());
+        return told.find() ? told.group(1) : null;
     }
 }

@@ -4,7 +4,7 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.backup.restic.WorkFolder;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
@@ -27,7 +27,7 @@ public final class BackupTargetAccess implements AutoCloseable {
     private BackupTargetAccess(Target target, Path work) {
         this.target = target;
         this.work = work;
-        this.atExit = new Thread(() -> WorkFolder.delete(work));
+        this.atExit = new Thread(() -> FileTree.discard(work));
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
@@ -87,7 +87,7 @@ public final class BackupTargetAccess implements AutoCloseable {
 
     @Override
     public void close() {
-        WorkFolder.delete(work);
+        FileTree.discard(work);
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {

@@ -6,15 +6,14 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.view.backup.TargetRoom;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What backups need on this machine, and the space at their targets. No target is contacted. */
 final class BackupChecks {
@@ -33,7 +32,7 @@ final class BackupChecks {
                 .map(folder::node)
                 .filter(node -> Files.isDirectory(node.volumes()))
                 .toList();
-        return of(policies, here, Objects.requireNonNullElse(System.getenv("PATH"), ""));
+        return of(policies, here, SearchPath.inherited());
     }
 
     /** @param path the folders in which programs are looked for */
@@ -57,11 +56,7 @@ final class BackupChecks {
     }
 
     private static Check program(String name, String program, String where, String path, String without) {
-        Optional<Path> found = Stream.of(path.split(File.pathSeparator))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, program))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+        Optional<Path> found = SearchPath.of(path).find(program);
         return found.map(file -> Check.ok(name, where, file.toString(), "installed"))
                 .orElseGet(() -> Check.warn(
                         name,

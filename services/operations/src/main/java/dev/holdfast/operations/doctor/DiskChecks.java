@@ -3,6 +3,7 @@ package dev.holdfast.operations.doctor;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.host.process.Command;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
 /** How quick and how full the disks of a node on this machine are. */
 final class DiskChecks {
@@ -46,19 +46,15 @@ final class DiskChecks {
     private static boolean answers(Path folder) {
         Path file = folder.resolve("doctor-probe.tmp");
         try {
-            boolean answers = new ProcessBuilder("dd", "if=/dev/zero", "of=" + file, "bs=8", "count=1", "conv=fsync")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor(ANSWERS_WITHIN_SECONDS, TimeUnit.SECONDS);
+            boolean answers = !Command.of("dd", "if=/dev/zero", "of=" + file, "bs=8", "count=1", "conv=fsync")
+                    .within(Duration.ofSeconds(ANSWERS_WITHIN_SECONDS))
+                    .run()
+                    .timedOut();
             if (answers) {
                 Files.deleteIfExists(file);
             }
             return answers;
         } catch (IOException noSuchProgram) {
-            return true;
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
             return true;
         }
     }

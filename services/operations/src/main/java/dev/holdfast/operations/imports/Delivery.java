@@ -1,5 +1,7 @@
 package dev.holdfast.operations.imports;
 
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
@@ -7,6 +9,7 @@ import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -123,7 +126,7 @@ final class Delivery {
         List<String> kept = parts.stream().filter(part -> !missing.contains(part)).map(Part::target).toList();
         try (var found = Files.list(folder)) {
             for (Path each : found.filter(each -> !kept.contains(each.getFileName().toString())).toList()) {
-                Trees.delete(each);
+                FileTree.delete(each);
             }
         }
     }
@@ -134,7 +137,7 @@ final class Delivery {
         CopyProgress progress = new CopyProgress(screen, part.target(), part.bytes());
         part.bring(writing, progress);
         if (!part.identity().equals(before)) {
-            Trees.delete(writing);
+            FileTree.delete(writing);
             throw Failure.failed(part.target() + ": its source changed while it was copied. "
                     + "Stop the program that writes to it, then import again");
         }
@@ -171,10 +174,8 @@ final class Delivery {
     }
 
     private void write(Properties known) throws IOException {
-        Path next = record.resolveSibling(record.getFileName() + ".next");
-        try (var writer = Files.newBufferedWriter(next)) {
-            known.store(writer, null);
-        }
-        Files.move(next, record, StandardCopyOption.ATOMIC_MOVE);
+        StringWriter text = new StringWriter();
+        known.store(text, null);
+        AtomicFile.replace(record, text.toString());
     }
 }

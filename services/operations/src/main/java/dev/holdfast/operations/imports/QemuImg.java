@@ -3,6 +3,7 @@ package dev.holdfast.operations.imports;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.operations.imports.format.DiskImage;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
@@ -111,7 +112,7 @@ final class QemuImg {
     }
 
     private static List<String> command(DiskImage image, String verb, List<String> options, List<String> after) {
-        if (!Tool.exists(PROGRAM)) {
+        if (!SearchPath.here().has(PROGRAM)) {
             throw Failure.failed("qemu-img is not installed. Run: apt-get install qemu-utils (Debian, Ubuntu)"
                     + " or dnf install qemu-img (Fedora, RHEL)");
         }

@@ -5,12 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** A program of this host, run to its end. It ends with this process. */
 public final class Tool {
@@ -28,12 +25,6 @@ public final class Tool {
     }
 
     private Tool() {}
-
-    /** Whether it is on the path. */
-    public static boolean exists(String program) {
-        return Stream.of(String.valueOf(System.getenv("PATH")).split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    }
 
     public static Result run(List<String> command) {
         StringBuilder output = new StringBuilder();

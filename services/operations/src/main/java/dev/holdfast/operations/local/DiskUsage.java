@@ -1,13 +1,12 @@
 package dev.holdfast.operations.local;
 
+import dev.holdfast.host.process.Command;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** How much room files take, holes not counted. By du(1): another process can be left behind if a disk is slow or hangs. */
@@ -25,20 +24,11 @@ public final class DiskUsage {
     public static Map<Path, Long> of(Path folder, int depth) {
         Map<Path, Long> sizes = new HashMap<>();
         try {
-            Process du = new ProcessBuilder("du", "-0axD", "-B1", "-t1M", "-d" + depth, "--", folder.toString())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try (InputStream output = du.getInputStream()) {
-                du.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS);
-                LINE.matcher(new String(output.readNBytes(output.available()), StandardCharsets.UTF_8)).results()
-                        .forEach(line -> sizes.put(Path.of(line.group(2)), Long.valueOf(line.group(1))));
-            } finally {
-                du.destroyForcibly();
-            }
+            Command du = Command.of("du", "-0axD", "-B1", "-t1M", "-d" + depth, "--", folder.toString());
+            LINE.matcher(du.within(Duration.ofSeconds(WITHIN_SECONDS)).run().output()).results()
+                    .forEach(line -> sizes.put(Path.of(line.group(2)), Long.valueOf(line.group(1))));
         } catch (IOException | InvalidPathException notMeasured) {
             // What is known so far is all there is.
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
         }
         return sizes;
     }

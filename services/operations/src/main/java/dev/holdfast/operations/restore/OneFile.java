@@ -1,6 +1,7 @@
 package dev.holdfast.operations.restore;
 
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -45,7 +46,7 @@ public final class OneFile {
             Path whole = scratch.folder().resolve("incomplete");
             writer.write(whole);
             Files.setPosixFilePermissions(whole, PosixFilePermissions.fromString("rw-------"));
-            RestoreNote.sync(whole);
+            Durable.sync(whole);
             long bytes = Files.size(whole);
             if (overwrites) {
                 Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);

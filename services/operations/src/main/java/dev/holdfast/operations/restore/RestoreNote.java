@@ -1,13 +1,11 @@
 package dev.holdfast.operations.restore;
 
+import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -61,16 +59,7 @@ record RestoreNote(Purpose purpose, String backup, boolean whole, Rules untied) 
         }
         StringWriter text = new StringWriter();
         values.store(text, null);
-        Path next = file.resolveSibling(file.getFileName() + ".next");
-        sync(Files.writeString(next, text.toString()));
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        sync(file.getParent());
-    }
-
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        AtomicFile.replace(file, text.toString());
     }
 
     private static List<String> names(Properties values, String key) {

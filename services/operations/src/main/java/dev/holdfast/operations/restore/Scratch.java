@@ -1,6 +1,6 @@
 package dev.holdfast.operations.restore;
 
-import dev.holdfast.operations.imports.Trees;
+import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public final class Scratch implements AutoCloseable {
     private synchronized void delete() {
         try {
             if (Files.exists(folder)) {
-                Trees.delete(folder);
+                FileTree.delete(folder);
             }
         } catch (IOException left) {
             throw new UncheckedIOException(folder + " cannot be deleted", left);

@@ -1,7 +1,8 @@
 package dev.holdfast.operations.restore;
 
 import dev.holdfast.backup.BackupException;
-import dev.holdfast.operations.imports.Trees;
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.spec.GuestSpecText;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
@@ -72,9 +73,9 @@ public final class ToFolder {
                 throw Failure.failed("another restore into " + folder + " is under way");
             }
             fill(work, backup, fetcher);
-            Trees.delete(work);
+            FileTree.delete(work);
         }
-        RestoreNote.sync(folder);
+        Durable.sync(folder);
         return new RestoreResult(
                 RestoreResult.Result.WRITTEN,
                 backup,
@@ -91,17 +92,17 @@ public final class ToFolder {
         Path spec = folder.resolve(SPEC);
         Files.deleteIfExists(spec);
         if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)) {
-            Trees.delete(data);
+            FileTree.delete(data);
         }
         try {
             fetcher.fetch(backup, Files.createDirectory(data, PosixFilePermissions.asFileAttribute(StagedVolume.OWN)));
         } catch (BackupException failed) {
-            Trees.delete(work);
+            FileTree.delete(work);
             throw failed;
         }
         // It may hold passwords.
         Files.createFile(spec, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        RestoreNote.sync(
+        Durable.sync(
                 Files.writeString(spec, GuestSpecText.yaml(backup.contents().spec())));
         Files.move(data, folder.resolve(DATA), StandardCopyOption.ATOMIC_MOVE);
     }

@@ -1,8 +1,7 @@
 package dev.holdfast.operations.terminal;
 
+import dev.holdfast.host.process.Command;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /** The terminal that a person sits at, with every key handed on as it is pressed. Without one, nothing is changed. */
 final class Terminal implements AutoCloseable {
@@ -39,15 +38,7 @@ final class Terminal implements AutoCloseable {
         String[] command = new String[arguments.length + 1];
         command[0] = "stty";
         System.arraycopy(arguments, 0, command, 1, arguments.length);
-        try {
-            Process process = new ProcessBuilder(command).redirectInput(TTY).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return process.waitFor() == 0 ? said : "";
-        } catch (IOException noTerminal) {
-            return "";
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            return "";
-        }
+        Command.Result said = Command.of(command).with(process -> process.redirectInput(TTY)).attempt();
+        return said.succeeded() ? said.output().strip() : "";
     }
 }

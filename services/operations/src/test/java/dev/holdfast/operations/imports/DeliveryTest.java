@@ -3,6 +3,7 @@ package dev.holdfast.operations.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.staging.StagedVolume.Stage;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.OutputFormat;
@@ -111,7 +112,7 @@ class DeliveryTest {
     @Test
     void itIsKnownFromWhereTheDataOfAGuestCameAfterItsFirstStartToo() throws IOException {
         run(false, part("system.raw", "one"));
-        Trees.delete(StagedPlace.of(node, "shop"));
+        FileTree.delete(StagedPlace.of(node, "shop"));
 
         assertThat(delivery(part("system.raw", "one")).isKnown()).isTrue();
         assertThat(delivery(part("system.raw", "other")).isKnown()).isFalse();

@@ -2,6 +2,7 @@ package dev.holdfast.operations.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -26,7 +27,7 @@ public final class Disks {
     private Disks() {}
 
     static void needQemu() {
-        Assumptions.assumeTrue(Tool.exists("qemu-img"), "no qemu-img here: infra/ci/prepare installs it (apt-get install qemu-utils)");
+        Assumptions.assumeTrue(SearchPath.here().has("qemu-img"), "no qemu-img here: infra/ci/prepare installs it (apt-get install qemu-utils)");
     }
 
     /** The first MiB of a disk with a GPT. */

@@ -4,14 +4,15 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.host.lookup.Lack;
+import dev.holdfast.host.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The discs in a machine's drives. One that cannot be read leaves its drive empty, unless the machine has nothing else
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class Discs {
 
     /** A disc may lie on a file server that was lost with the machine's last node. */
-    private static final int ANSWERS_WITHIN_SECONDS = 10;
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
 
     private Discs() {}
 
@@ -68,17 +69,6 @@ final class Discs {
         List<String> command = new ArrayList<>(runAs.isEmpty() ? List.of() : List.of("setpriv"));
         command.addAll(runAs);
         command.addAll(List.of("/bin/sh", "-c", "[ -r \"$0\" ] && [ ! -d \"$0\" ]", file));
-        Process asking = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            return asking.waitFor(ANSWERS_WITHIN_SECONDS, TimeUnit.SECONDS) && asking.exitValue() == 0;
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while looking for " + file, ending);
-        } finally {
-            asking.destroyForcibly();
-        }
+        return Command.of(command).within(ANSWERS_WITHIN).run().succeeded();
     }
 }

@@ -2,12 +2,13 @@ package dev.holdfast.qemu.command;
 
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.host.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Whether this node's processor executes machines at full speed. */
@@ -62,22 +63,14 @@ public final class HardwareVirtualization {
         List<String> command = new ArrayList<>(runAs.isEmpty() ? List.of() : List.of("setpriv"));
         command.addAll(runAs);
         command.addAll(List.of("/bin/sh", "-c", "exec 3<>" + DEVICE));
-        Process opening = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        try {
-            if (!opening.waitFor(OPENS_WITHIN_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("accelerator: /dev/kvm does not open within %d s: reload kvm_intel or kvm_amd, or give 'accelerator: emulated'"
-                        .formatted(OPENS_WITHIN_SECONDS));
-            }
-            if (opening.exitValue() != 0) {
-                throw new Lack("does not let the machine open /dev/kvm",
-                        "accelerator: /dev/kvm cannot be opened by the account that the machine runs as: add it to the group kvm");
-            }
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while checking /dev/kvm", ending);
-        } finally {
-            opening.destroyForcibly();
+        Command.Result opened = Command.of(command).within(Duration.ofSeconds(OPENS_WITHIN_SECONDS)).run();
+        if (opened.timedOut()) {
+            throw new IOException("accelerator: /dev/kvm does not open within %d s: reload kvm_intel or kvm_amd, or give 'accelerator: emulated'"
+                    .formatted(OPENS_WITHIN_SECONDS));
+        }
+        if (!opened.succeeded()) {
+            throw new Lack("does not let the machine open /dev/kvm",
+                    "accelerator: /dev/kvm cannot be opened by the account that the machine runs as: add it to the group kvm");
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.holdfast.qemu.command;
 
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.lookup.Lookups;
-import dev.holdfast.host.process.Deadline;
-import java.io.File;
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,8 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,12 +36,7 @@ public final class QemuProgram {
 
     /** Empty if it is not installed. */
     public static Optional<QemuProgram> find() {
-        String path = System.getenv("PATH");
-        return List.of((path == null ? "/usr/bin" : path).split(File.pathSeparator)).stream()
-                .map(folder -> Path.of(folder, NAME))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(QemuProgram::new);
+        return SearchPath.here().find(NAME).map(QemuProgram::new);
     }
 
     static QemuProgram require() throws Lack {
@@ -103,21 +96,11 @@ public final class QemuProgram {
     private String answer(String... question) throws IOException {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(question));
-        try {
-            return new Deadline("qemu-question").call(() -> {
-                Process asked = new ProcessBuilder(command)
-                        .redirectErrorStream(true).start();
-                try (var said = asked.getInputStream()) {
-                    return new String(said.readAllBytes(), StandardCharsets.UTF_8);
-                } finally {
-                    asked.destroyForcibly();
-                }
-            }, ANSWERS_WITHIN);
-        } catch (TimeoutException | ExecutionException failed) {
-            throw new IOException("'" + String.join(" ", command) + "' does not answer: " + failed.getMessage(), failed);
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while QEMU was asked", ending);
+        Command.Result said = Command.of(command).withErrors().within(ANSWERS_WITHIN).run();
+        if (said.timedOut()) {
+            throw new IOException(
+                    "'" + String.join(" ", command) + "' does not answer within " + ANSWERS_WITHIN.toSeconds() + " s");
         }
+        return said.output();
     }
 }

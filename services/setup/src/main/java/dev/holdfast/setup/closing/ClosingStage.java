@@ -1,7 +1,7 @@
 package dev.holdfast.setup.closing;
 
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.host.file.DurableFile;
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ public enum ClosingStage {
         if (this == NONE) {
             Files.delete(file(folder));
         } else {
-            DurableFile.replace(file(folder), name() + "\n");
+            AtomicFile.replace(file(folder), name() + "\n");
         }
     }
 

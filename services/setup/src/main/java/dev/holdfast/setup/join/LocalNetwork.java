@@ -1,5 +1,6 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.host.process.Command;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -32,12 +33,12 @@ public final class LocalNetwork {
 
     /** The address by which this machine leaves on its default route; without one, its first address. */
     public static String defaultAddress() {
-        Matcher route = Pattern.compile(" dev (\\S+)").matcher(ProgramRun.of(List.of("ip", "-4", "route", "show", "default")).output());
+        Matcher route = Pattern.compile(" dev (\\S+)").matcher(Command.of("ip", "-4", "route", "show", "default").withErrors().attempt().output().strip());
         List<String> command = new ArrayList<>(List.of("ip", "-4", "-o", "address", "show", "up", "primary", "scope", "global"));
         if (route.find()) {
             command.addAll(List.of("dev", route.group(1)));
         }
-        Matcher address = Pattern.compile(" inet ([0-9.]+)").matcher(ProgramRun.of(command).output());
+        Matcher address = Pattern.compile(" inet ([0-9.]+)").matcher(Command.of(command).withErrors().attempt().output().strip());
         if (!address.find()) {
             throw Failure.badInput("'ip address' shows no IPv4 address of this machine. Name one with --address");
         }

@@ -2,6 +2,7 @@ package dev.holdfast.setup.join;
 
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.host.process.Command;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Size;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -59,10 +59,10 @@ final class MachineCheck {
 
     /** This process may have found its Java by variables that a unit does not have. */
     private static Optional<String> java() {
-        ProgramRun run = ProgramRun.of(List.of("env", "-i", PATH_OF_UNITS, "/usr/bin/holdfast", "--version"));
+        Command.Result run = Command.of("env", "-i", PATH_OF_UNITS, "/usr/bin/holdfast", "--version").withErrors().attempt();
         return run.succeeded()
                 ? Optional.empty()
-                : Optional.of("systemd cannot run Holdfast (" + run.output() + "). Give it this Java: ln -sT "
+                : Optional.of("systemd cannot run Holdfast (" + run.output().strip() + "). Give it this Java: ln -sT "
                         + System.getProperty("java.home") + " /opt/jdk-holdfast");
     }
 
@@ -81,16 +81,16 @@ final class MachineCheck {
         if (dataset.isEmpty()) {
             return Optional.empty();
         }
-        ProgramRun pools = ProgramRun.of(List.of("zpool", "list", "-H", "-o", "name"));
+        Command.Result pools = Command.of("zpool", "list", "-H", "-o", "name").withErrors().attempt();
         if (!pools.succeeded()) {
-            return Optional.of("ZFS does not work (" + pools.output().replace('\n', ' ') + "). Install it from Debian's contrib: "
+            return Optional.of("ZFS does not work (" + pools.output().strip().replace('\n', ' ') + "). Install it from Debian's contrib: "
                     + "apt install linux-headers-$(uname -r) zfs-dkms zfsutils-linux && modprobe zfs");
         }
         String pool = dataset.split("/")[0];
-        if (pools.output().lines().noneMatch(pool::equals)) {
+        if (pools.output().strip().lines().noneMatch(pool::equals)) {
             return Optional.of("there is no ZFS pool " + pool + ". Make it on an empty disk: zpool create " + pool + " /dev/DISK");
         }
-        return ProgramRun.of(List.of("zfs", "list", "-H", "-r", "-o", "name", dataset)).output().lines()
+        return Command.of("zfs", "list", "-H", "-r", "-o", "name", dataset).withErrors().attempt().output().strip().lines()
                 .filter(name -> name.matches(Pattern.quote(dataset) + "/[^/]+/(live|replica)"))
                 .findFirst()
                 .map(name -> "%s is a volume of an earlier node. Move it away: zfs rename %2$s %2$s-old".formatted(name, dataset));

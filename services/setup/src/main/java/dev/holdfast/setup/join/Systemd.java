@@ -1,5 +1,6 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.view.Failure;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ public final class Systemd {
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
             throw Failure.failed("systemd does not run on this machine. Without it, use './holdfast init --secure' and './holdfast node run'");
         }
-        if (!ProgramRun.of(List.of("systemctl", "cat", "holdfast@.service")).succeeded()) {
+        if (!Command.of("systemctl", "cat", "holdfast@.service").withErrors().attempt().succeeded()) {
             throw Failure.failed("the unit holdfast@.service is missing. Install Holdfast's Debian package with apt");
         }
     }
@@ -29,9 +30,9 @@ public final class Systemd {
         List<String> command = new ArrayList<>(List.of("systemctl"));
         command.addAll(List.of(verb));
         command.add("holdfast@" + node);
-        ProgramRun run = ProgramRun.of(command);
+        Command.Result run = Command.of(command).withErrors().attempt();
         if (!run.succeeded()) {
-            throw Failure.failed("'" + String.join(" ", command) + "' failed: " + run.output() + ". See: journalctl -u holdfast@" + node);
+            throw Failure.failed("'" + String.join(" ", command) + "' failed: " + run.output().strip() + ". See: journalctl -u holdfast@" + node);
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.holdfast.setup.local;
 
 import dev.holdfast.host.process.Markers;
 import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.view.Failure;
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ final class Detached {
      */
     static ProcessIdentity start(List<String> command, Path folder, Path log, Path pidFile) {
         List<String> detached = new ArrayList<>();
-        if (hasSetsid()) {
+        if (SearchPath.here().has("setsid")) {
             // Ctrl-C in the terminal goes to the session in front of it; this one must not hear it.
             detached.add("setsid");
         }
@@ -48,14 +48,5 @@ final class Detached {
             throw Failure.failed("cannot start " + command.getFirst() + ": " + failed.getMessage() + "; its log is " + log,
                     failed);
         }
-    }
-
-    private static boolean hasSetsid() {
-        for (String folder : String.valueOf(System.getenv("PATH")).split(File.pathSeparator)) {
-            if (new File(folder, "setsid").canExecute()) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -1,12 +1,12 @@
 package dev.holdfast.setup.local;
 
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /** The files {@code run/<process>.pid}: {@code pid starttime}, so that a pid given away again is not mistaken. */
@@ -30,8 +30,6 @@ final class ProcessFiles {
 
     static void write(Path file, ProcessIdentity identity) throws IOException {
         Files.createDirectories(file.getParent());
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(next, identity + "\n");
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.replaceUnsynced(file, identity + "\n");
     }
 }

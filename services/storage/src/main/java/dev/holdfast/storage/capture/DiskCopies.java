@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileCalls;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.storage.capture.Capture.Change;
@@ -87,7 +88,7 @@ public final class DiskCopies implements AutoCloseable {
      * @throws Failure.NoSpace if there is no room for them: then nothing has been taken from the machine
      */
     public void prepare(LiveTree tree, Reference reference) throws IOException {
-        Durable.deleteTree(layout.disks());
+        FileTree.delete(layout.disks());
         Durable.createDirectory(layout.disks());
         // Whatever the umask is: the machine's user passes through it to its image, and sees no others.
         Files.setPosixFilePermissions(layout.disks(), PosixFilePermissions.fromString("rwx--x--x"));
@@ -217,7 +218,7 @@ public final class DiskCopies implements AutoCloseable {
             for (Scratch image : images.values()) {
                 image.close();
             }
-            Durable.deleteTree(layout.disks());
+            FileTree.delete(layout.disks());
         } catch (IOException e) {
             // The next copy deletes it first, and fails with the reason if it cannot.
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.capture;
 
+import dev.holdfast.host.process.Linkage;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -21,7 +22,6 @@ public final class Reflink {
     private static final int O_WRONLY_CREAT_EXCL_CLOEXEC = 01 | 0100 | 0200 | 02000000;
     private static final int MODE = 0600;
 
-    private static final Linker LINKER = Linker.nativeLinker();
     private static final MethodHandle OPEN = function(
             "open",
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
@@ -100,9 +100,7 @@ public final class Reflink {
         int ignored = (int) CLOSE.invokeExact(descriptor);
     }
 
-    @SuppressWarnings("restricted")
     private static MethodHandle function(String name, FunctionDescriptor type, int firstVariadic) {
-        return LINKER.downcallHandle(
-                LINKER.defaultLookup().findOrThrow(name), type, Linker.Option.firstVariadicArg(firstVariadic));
+        return Linkage.call(name, type, Linker.Option.firstVariadicArg(firstVariadic));
     }
 }

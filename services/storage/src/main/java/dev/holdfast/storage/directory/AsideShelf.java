@@ -3,6 +3,7 @@ package dev.holdfast.storage.directory;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.volume.Aside;
@@ -65,7 +66,7 @@ final class AsideShelf {
 
     void delete(String name) throws IOException {
         VolumeName.require("aside name", name);
-        Durable.deleteTree(layout.aside().resolve(name));
+        FileTree.delete(layout.aside().resolve(name));
         Files.deleteIfExists(about(name));
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.storage.directory;
 
-import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Reflink;
 import dev.holdfast.storage.manifest.Form;
@@ -92,8 +92,8 @@ public final class DirectoryDriver implements VolumeDriver {
         DirectoryDriver driver =
                 new DirectoryDriver(folder.toRealPath(), Reflink.isSupported(folder), steps, complete, mostData);
         for (String guest : driver.guests()) {
-            Durable.deleteTree(VolumeLayout.of(driver.folder, guest).partial());
-            Durable.deleteTree(VolumeLayout.of(driver.folder, guest).disks());
+            FileTree.delete(VolumeLayout.of(driver.folder, guest).partial());
+            FileTree.delete(VolumeLayout.of(driver.folder, guest).disks());
         }
         return driver;
     }

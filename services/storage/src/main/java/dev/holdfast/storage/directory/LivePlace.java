@@ -3,6 +3,7 @@ package dev.holdfast.storage.directory;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.manifest.Stored;
@@ -53,7 +54,7 @@ final class LivePlace {
         Stored stored = stored(snapshot);
         discardPrepared();
         Path working = layout.partial("clone");
-        Durable.deleteTree(working);
+        FileTree.delete(working);
         Durable.createDirectory(layout.partial());
         String problems = Clone.make(stored, working);
         if (problems != null) {
@@ -64,7 +65,7 @@ final class LivePlace {
     }
 
     void discardPrepared() throws IOException {
-        Durable.deleteTree(layout.prepared());
+        FileTree.delete(layout.prepared());
     }
 
     void promote(LiveOrigin origin) throws IOException {
@@ -121,10 +122,10 @@ final class LivePlace {
         }
         Durable.createDirectory(layout.partial());
         Path trash = layout.partial("dropped-live");
-        Durable.deleteTree(trash);
+        FileTree.delete(trash);
         Durable.rename(layout.live(), trash);
         steps.reached(Steps.Step.LIVE_DROPPED);
-        Durable.deleteTree(trash);
+        FileTree.delete(trash);
         return true;
     }
 

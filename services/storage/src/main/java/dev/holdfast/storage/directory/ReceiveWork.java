@@ -1,6 +1,7 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.directory.IncrementFormat.Head;
 import dev.holdfast.storage.manifest.BlockSource;
 import dev.holdfast.storage.manifest.Blocks;
@@ -41,7 +42,7 @@ final class ReceiveWork {
 
     ReceiveOutcome receive() {
         try {
-            Durable.deleteTree(work);
+            FileTree.delete(work);
             steps.reached(Steps.Step.RECEIVE_STARTED);
             return receive(IncrementFormat.readHead(stream));
         } catch (StreamFailed e) {
@@ -98,7 +99,7 @@ final class ReceiveWork {
 
     private void deleteWork() {
         try {
-            Durable.deleteTree(work);
+            FileTree.delete(work);
         } catch (IOException e) {
             // The next receive deletes it first, and fails with the reason if it cannot.
         }

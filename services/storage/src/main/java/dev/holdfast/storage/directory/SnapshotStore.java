@@ -1,6 +1,7 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.manifest.SnapshotName;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.StoredSnapshot;
@@ -76,10 +77,10 @@ final class SnapshotStore {
     void delete(String id) throws IOException {
         Path folder = folder(id).orElseThrow();
         Path trash = Durable.createDirectory(layout.partial()).resolve("trash-" + id);
-        Durable.deleteTree(trash);
+        FileTree.delete(trash);
         Durable.rename(folder, trash);
         summaries.remove(id);
-        Durable.deleteTree(trash);
+        FileTree.delete(trash);
     }
 
     private Optional<Path> folder(String id) {

@@ -2,6 +2,7 @@ package dev.holdfast.storage.directory;
 
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.host.file.Workers;
 import dev.holdfast.storage.capture.Capture;
@@ -125,7 +126,7 @@ final class SnapshotWork {
 
     SnapshotOutcome take() {
         try (Workers workers = Workers.computing()) {
-            Durable.deleteTree(work);
+            FileTree.delete(work);
             Durable.createDirectory(layout.partial());
             Durable.createDirectory(work);
             scratch = nextScratch();
@@ -168,7 +169,7 @@ final class SnapshotWork {
 
     private void deleteWork() {
         try {
-            Durable.deleteTree(work);
+            FileTree.delete(work);
         } catch (IOException e) {
             // The next snapshot deletes it first, and fails with the reason if it cannot.
         }

@@ -3,6 +3,7 @@ package dev.holdfast.storage.promotion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class Erasure {
                 throw new IOException("a file system is mounted at " + place + ". Unmount it");
             }
         }
-        Durable.deleteTree(folder);
+        FileTree.delete(folder);
         Durable.sync(folder.getParent());
         return true;
     }

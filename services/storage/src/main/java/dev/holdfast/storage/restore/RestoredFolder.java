@@ -2,8 +2,8 @@ package dev.holdfast.storage.restore;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileCalls;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Attributes;
 import dev.holdfast.storage.manifest.ManifestFormat;
@@ -58,7 +58,7 @@ public final class RestoredFolder implements AutoCloseable {
 
     /** Deletes a folder with all in it, whatever its modes, and follows no link; nothing if it is not there. */
     public static void delete(Path folder) throws IOException {
-        Durable.deleteTree(folder);
+        FileTree.delete(folder);
     }
 
     /** A place on the same file system for what is fetched. It is gone in the end. */
@@ -167,7 +167,7 @@ public final class RestoredFolder implements AutoCloseable {
 
     /** Gives the folder itself its attributes, and makes all of it durable. */
     void finish(FileCalls calls, Restoration restoration, Attributes top) throws IOException {
-        Durable.deleteTree(scratch);
+        FileTree.delete(scratch);
         int descriptor = calls.open(FileCalls.ABSOLUTE, absolute, FileCalls.READ);
         try {
             restoration.give(folder, absolute, top);
@@ -187,7 +187,7 @@ public final class RestoredFolder implements AutoCloseable {
             Files.setAttribute(folder, MODE, OWNER_ONLY);
             try (DirectoryStream<Path> names = Files.newDirectoryStream(folder)) {
                 for (Path name : names) {
-                    Durable.deleteTree(name);
+                    FileTree.delete(name);
                 }
             }
             Files.setAttribute(folder, MODE, modeBefore);

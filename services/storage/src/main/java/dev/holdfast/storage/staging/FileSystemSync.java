@@ -1,5 +1,6 @@
 package dev.holdfast.storage.staging;
 
+import dev.holdfast.host.process.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -9,15 +10,10 @@ final class FileSystemSync {
     private FileSystemSync() {}
 
     static void of(Path path) throws IOException {
-        Process sync = new ProcessBuilder("sync", "-f", path.toString()).inheritIO().start();
-        try {
-            int status = sync.waitFor();
-            if (status != 0) {
-                throw new IOException("'sync -f " + path + "' ended with " + status + ": the data may not be on the disk");
-            }
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + path + " was synced to disk", ending);
+        Command.Result sync = Command.of("sync", "-f", path.toString()).withErrors().unlimited().run();
+        if (!sync.succeeded()) {
+            throw new IOException("'sync -f " + path + "' ended with " + sync.status() + ": the data may not be on the disk. "
+                    + sync.output().strip());
         }
     }
 }

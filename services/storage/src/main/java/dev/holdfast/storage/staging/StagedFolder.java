@@ -2,15 +2,14 @@ package dev.holdfast.storage.staging;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
 
 /** In a plain directory: {@code volumes/.import/GUEST.partial}, and {@code volumes/.import/GUEST} once it is whole. */
@@ -46,7 +45,7 @@ final class StagedFolder implements StagedVolume {
     public void complete() throws IOException {
         bringToDisk();
         Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
-        sync(whole.getParent());
+        Durable.sync(whole.getParent());
     }
 
     /** A few files by themselves: a whole file system may hold much that nobody here waits for. */
@@ -58,17 +57,17 @@ final class StagedFolder implements StagedVolume {
                 return;
             }
             for (Path file : found) {
-                sync(file);
+                Durable.sync(file);
             }
         }
-        sync(partial);
+        Durable.sync(partial);
     }
 
     @Override
     public void discard() throws IOException {
         for (Path each : List.of(whole, partial)) {
             if (Files.exists(each, NOFOLLOW_LINKS)) {
-                delete(each);
+                FileTree.delete(each);
             }
         }
     }
@@ -81,15 +80,15 @@ final class StagedFolder implements StagedVolume {
         }
         markNew(whole);
         Files.move(whole, live, StandardCopyOption.ATOMIC_MOVE);
-        sync(live.getParent());
-        sync(whole.getParent());
+        Durable.sync(live.getParent());
+        Durable.sync(whole.getParent());
         return true;
     }
 
     @Override
     public void markNew(Path live) throws IOException {
         Files.writeString(fresh, inode(live));
-        sync(fresh);
+        Durable.sync(fresh);
     }
 
     @Override
@@ -108,19 +107,5 @@ final class StagedFolder implements StagedVolume {
 
     private static String inode(Path folder) throws IOException {
         return Files.getAttribute(folder, "unix:ino", NOFOLLOW_LINKS).toString();
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var found = Files.walk(folder)) {
-            for (Path each : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

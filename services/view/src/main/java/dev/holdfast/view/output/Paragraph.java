@@ -1,8 +1,8 @@
 package dev.holdfast.view.output;
 
+import dev.holdfast.host.process.Command;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,11 +46,8 @@ public final class Paragraph {
             return 0;
         }
         try {
-            Process stty = new ProcessBuilder("stty", "size")
-                    .redirectInput(new File("/dev/tty"))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            String[] size = new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip().split(" ");
+            Command stty = Command.of("stty", "size").with(process -> process.redirectInput(new File("/dev/tty")));
+            String[] size = stty.run().output().strip().split(" ");
             int columns = size.length == 2 ? Integer.parseInt(size[1]) : 0;
             return columns == 0 ? 0 : Math.max(NARROWEST, columns);
         } catch (IOException | NumberFormatException doesNotSay) {

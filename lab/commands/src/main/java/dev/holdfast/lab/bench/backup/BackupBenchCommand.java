@@ -4,6 +4,7 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guest.BackupKeep;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -105,7 +106,7 @@ public final class BackupBenchCommand extends Verb {
             try {
                 return year || month ? history(data, place) : sideBySide(data, place);
             } finally {
-                Folders.delete(place);
+                FileTree.discard(place);
             }
         } catch (IOException | BackupException failed) {
             throw Failure.failed(failed.getMessage(), failed);
@@ -122,7 +123,7 @@ public final class BackupBenchCommand extends Verb {
                     pairs.addAll(new SideBySide(data, own, server, node)
                             .run(round, step -> screen().progress(where + step + " ...")));
                 }
-                Folders.delete(own);
+                FileTree.discard(own);
             }
         }
         new BackupTables(screen()).sideBySide(pairs);

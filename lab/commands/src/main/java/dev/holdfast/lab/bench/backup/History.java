@@ -10,6 +10,7 @@ import dev.holdfast.backup.thin.Thinning;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.BackupKeep;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,7 +133,7 @@ final class History {
         long begun = System.nanoTime();
         archive.restore(archive.open(backups.get(day - 1).id()), restored, Progress.NONE);
         Restore restore = new Restore(day, (System.nanoTime() - begun) / 1e9, GuestData.areEqual(expected, restored));
-        Folders.delete(restored);
+        FileTree.discard(restored);
         return restore;
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.operations.imports.format;
 
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.operations.imports.Tool;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -30,7 +31,7 @@ public final class DiskFiles {
         if (volume.startsWith("/")) {
             return Optional.of(Path.of(volume));
         }
-        if (!Tool.exists(PROXMOX)) {
+        if (!SearchPath.here().has(PROXMOX)) {
             return Optional.empty();
         }
         Tool.Result path = Tool.run(List.of(PROXMOX, "path", volume));

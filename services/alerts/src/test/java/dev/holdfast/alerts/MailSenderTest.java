@@ -1,16 +1,10 @@
-package dev.holdfast.node.alerts;
+package dev.holdfast.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.DummySSLServerSocketFactory;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
-import dev.holdfast.alerts.Alert;
-import dev.holdfast.alerts.Channel;
-import dev.holdfast.alerts.Outbox;
-import dev.holdfast.alerts.Outcome;
-import dev.holdfast.alerts.ReceiversFile;
-import dev.holdfast.alerts.SenderProcess;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.alert.AlertMessage.Kind;
 import jakarta.mail.internet.MimeMessage;
@@ -99,8 +93,8 @@ class MailSenderTest {
     void aRepeatByAnotherNodeHasTheSameMessageId() throws IOException {
         ReceiversFile file = receivers(false, "host: localhost, security: none");
 
-        SenderMain.send(file, Channel.EMAIL, ALERT);
-        SenderMain.send(
+        AlertSender.send(file, Channel.EMAIL, ALERT);
+        AlertSender.send(
                 file,
                 Channel.EMAIL,
                 new Alert(ALERT.id(), "clinic", "c", ALERT.kind(), "db waits", List.of(), "again"));
@@ -116,7 +110,7 @@ class MailSenderTest {
         String breaks = "x\r\nBcc: other@example.org\r\n.\r\nQUIT";
         Alert alert = new Alert(breaks, "clinic", "a", Kind.OVER, breaks, List.of(breaks), breaks);
 
-        SenderMain.send(receivers(false, "host: localhost, security: none"), Channel.EMAIL, alert);
+        AlertSender.send(receivers(false, "host: localhost, security: none"), Channel.EMAIL, alert);
 
         assertThat(server.getReceivedMessages()).hasSize(2);
         MimeMessage mail = server.getReceivedMessages()[0];
@@ -133,7 +127,7 @@ class MailSenderTest {
             true  | host: 127.0.0.1, security: tls, caFile: ca.crt                     | No subject alternative names
             """)
     void aWrongPasswordOrAnUnprovenServerGetsNoMail(boolean tls, String fields, String reason) throws IOException {
-        Outcome outcome = SenderMain.send(receivers(tls, fields), Channel.EMAIL, ALERT);
+        Outcome outcome = AlertSender.send(receivers(tls, fields), Channel.EMAIL, ALERT);
 
         assertThat(outcome.reach()).isEqualTo(Outcome.Reach.NONE);
         assertThat(outcome.detail()).contains(reason).doesNotContain("s3cret");
