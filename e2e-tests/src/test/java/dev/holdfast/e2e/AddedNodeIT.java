@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A fourth machine is added, owns the database, loses its power, comes back, is replaced by another, and is removed. */
 @Order(60)
-@Tag("bench")
+@Tag("release")
 class AddedNodeIT {
 
     private static final String ADDED = "d";

@@ -200,7 +200,7 @@ class BackupIT {
 
     /** The same without a cluster is {@code SandboxTest}'s. */
     @Test
-    @Tag("bench")
+    @Tag("release")
     @Order(5)
     void nothingIsLeftOfAProofWhoseNodeIsKilled() {
         Proof before = backups().proven();

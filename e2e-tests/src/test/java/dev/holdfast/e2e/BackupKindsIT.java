@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup and its proof on real clusters, for what {@link BackupIT} leaves out: machines, PostgreSQL, ZFS, access control. */
-@Tag("bench")
+@Tag("release")
 class BackupKindsIT {
 
     /** A proof leaves 512 MiB free. */

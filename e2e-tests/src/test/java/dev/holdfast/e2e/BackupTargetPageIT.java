@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows docs/backup-target.md on a fourth machine, beside three that run the package under systemd and have no other Java. */
-@Tag("bench")
+@Tag("release")
 @NeedsMachines
 class BackupTargetPageIT {
 

@@ -63,7 +63,7 @@ class ColdStartIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aGuestWhoseDataIsOnOneOfTwoAnswersWithoutTheThird() throws Exception {
         try (TestCluster cluster = TestCluster.withDatabase("two", Duration.ofSeconds(3))) {
             cluster.beginLoad();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docker-compose.yml as it lies at the top, by the commands that the README names. */
-@Tag("bench")
+@Tag("release")
 @NeedsDocker
 class ComposeIT {
 

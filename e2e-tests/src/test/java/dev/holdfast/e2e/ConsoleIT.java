@@ -356,7 +356,7 @@ class ConsoleIT {
 
     @Test
     @Order(8)
-    @Tag("bench")
+    @Tag("release")
     void norUnderThatOfOneThatWasReadUntilItDied() throws Exception {
         try (TwoSites sites = new TwoSites(cluster, browser)) {
             sites.letEastLiveAndDie();

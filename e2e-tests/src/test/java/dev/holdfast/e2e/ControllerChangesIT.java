@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
  * The controller's node stalls at a random moment of a commit, and another controller is elected. {@code
  * -Dholdfast.changes=N} says how often. Keep the processors busy meanwhile.
  */
-@Tag("bench")
+@Tag("release")
 class ControllerChangesIT {
 
     private static final int CHANGES = Integer.getInteger("holdfast.changes", 50);

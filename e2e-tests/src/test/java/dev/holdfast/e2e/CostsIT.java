@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Commands that take a vote or the last replica from a guest that runs. */
 @Order(23)
-@Tag("bench")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CostsIT {
 

@@ -101,7 +101,7 @@ class DatabaseOnPoolsIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aDegradedPoolWarnsAndAFullOneLosesItsGuestWithoutLosingARow() throws Exception {
         try (TestCluster cluster = TestCluster.withDatabaseOnZfs("pool", Duration.ofSeconds(3), POOLS.pools().dataset())) {
             cluster.beginLoad();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An emulated machine whose disk has no size in its specification, and no system to boot. */
-@Tag("bench")
+@Tag("release")
 @Order(24)
 class DiskGrowthIT {
 

@@ -60,7 +60,7 @@ class FenceAgentIT {
 
     @Test
     @Order(1)
-    @Tag("bench")
+    @Tag("release")
     void aTestNamesTheNodeThatAWrongAddressBelongsTo() {
         String other = cluster.machines().config().nodes().stream()
                 .filter(node -> !node.equals(victim))
@@ -117,7 +117,7 @@ class FenceAgentIT {
 
     @Test
     @Order(4)
-    @Tag("bench")
+    @Tag("release")
     void aPersonReadsTheLevelsAndSwitchesANodeOffAndOn() {
         assertThat(cluster.holdfast(ExitCode.OK, "fence", "check"))
                 .containsPattern(victim + " +bmc +fence_ipmilan +on");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What 'demo --keep' of the first release left runs on the package of this release, which has no laboratory. */
-@Tag("bench")
+@Tag("release")
 class FirstDemoIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

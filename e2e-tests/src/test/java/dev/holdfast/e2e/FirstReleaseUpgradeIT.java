@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A cluster of the first release, commit 0de7403, goes over to this one node by node, and its guest's data goes from each
  * release to the other: by orderly moves, and by copies when a node of this release loses its power.
  */
-@Tag("bench")
+@Tag("release")
 class FirstReleaseUpgradeIT {
 
     private static final String GUEST = "files";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Five voters bear the loss of two. */
-@Tag("bench")
+@Tag("release")
 class FiveVotersIT {
 
     @Test

@@ -101,7 +101,7 @@ class FrozenAndCutIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aNodeThatIsHeardOfNoMoreButHearsAllIsFenced() throws IOException {
         String owner = cluster.owner();
         long before = cluster.epoch();
@@ -130,7 +130,7 @@ class FrozenAndCutIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void halfASecondOfDelayOnTheWayToTheOthersAndBackNeitherDoublesTheGuestNorLosesIt() throws Exception {
         String owner = cluster.owner();
         LinksClient links = cluster.processes().links();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows docs/getting-started.md on three machines without Java, and compares what the commands print with the page. */
-@Tag("bench")
+@Tag("release")
 @NeedsMachines
 class GettingStartedIT {
 

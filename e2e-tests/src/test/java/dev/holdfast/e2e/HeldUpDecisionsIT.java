@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large records, open transactions and a thread that hangs: none of them holds up decisions for long. */
-@Tag("bench")
+@Tag("release")
 class HeldUpDecisionsIT {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each node has a disk for its log, one for its volumes and one for the rest. They stop answering where it hurts most. */
 @Order(100)
-@Tag("bench")
+@Tag("release")
 @TestInstance(Lifecycle.PER_CLASS)
 class HungDiskIT {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One block device of a raidz1 pool takes requests and completes none. ZFS waits for it, whatever parity it has. */
-@Tag("bench")
+@Tag("release")
 class HungPoolIT {
 
     @RegisterExtension

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines in the formats of others are imported as docs/import.md says, and boot. */
-@Tag("bench")
+@Tag("release")
 class ImportedMachineIT {
 
     private static final Path TOP = Path.of("..").toAbsolutePath().normalize();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines that are not fit, a fourth machine, and replacements. */
-@Tag("bench")
+@Tag("release")
 @NeedsMachines
 class JoiningIT {
 

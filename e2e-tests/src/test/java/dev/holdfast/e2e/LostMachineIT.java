@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * little room.
  */
 @Order(95)
-@Tag("bench")
+@Tag("release")
 class LostMachineIT {
 
     private static final Duration VOTER = Duration.ofSeconds(90);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Cables, addresses and subnets, on machines with networks of their own and under a client's load. */
-@Tag("bench")
+@Tag("release")
 @NeedsMachines
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

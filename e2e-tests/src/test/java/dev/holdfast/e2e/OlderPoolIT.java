@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** As {@link OlderDiskIT} on ZFS: the image holds the devices of the node's pool too. */
-@Tag("bench")
+@Tag("release")
 class OlderPoolIT {
 
     @RegisterExtension

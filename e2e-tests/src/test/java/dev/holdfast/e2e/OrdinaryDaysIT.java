@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Guests that wait for something, keep crashing or are worked on: none is given up or restarted without need. */
-@Tag("bench")
+@Tag("release")
 @Order(23)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OrdinaryDaysIT {

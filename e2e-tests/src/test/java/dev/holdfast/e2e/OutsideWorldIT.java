@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a cluster is told of the world outside: the time of day of a backup, and a registry whose URL has a login. */
 @Order(111)
-@Tag("bench")
+@Tag("release")
 class OutsideWorldIT {
 
     private static final String GUEST = "nightly";

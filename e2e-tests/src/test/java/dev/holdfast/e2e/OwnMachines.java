@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  * Nodes with machines of their own, as containers and systemd units run them: three folders that init made, a supervisor
  * in the foreground for each, nothing between them. The machines' addresses are plain loopback addresses here.
  */
-@Tag("bench")
+@Tag("release")
 abstract class OwnMachines {
 
     static final List<String> NODES = List.of("a", "b", "c");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * the controller and leads everything, and while another one does. The guest's clients notice a failover at the most.
  */
 @Order(21)
-@Tag("bench")
+@Tag("release")
 @TestInstance(Lifecycle.PER_CLASS)
 class PairCutIT {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * Each commit raises the 16 bits of a producer's epoch (KIP-890), so the decision maker gets another producer id twice a day.
  * Here the epochs are used up beforehand by fencing the producer, which raises them too.
  */
-@Tag("bench")
+@Tag("release")
 class ProducerEpochIT {
 
     private static final String GROUP = "holdfast-quorum";

@@ -228,7 +228,7 @@ class ProvenPastIT {
 
     @Test
     @Order(6)
-    @Tag("bench")
+    @Tag("release")
     void aDrillMovesTheDatabaseThereAndBackAndOneTakesThePowerFromItsNode() {
         String home = cluster.owner();
         cluster.holdfast(ExitCode.OK, "drill", cluster.database(), "--why", "as every month");
@@ -245,7 +245,7 @@ class ProvenPastIT {
 
     @Test
     @Order(7)
-    @Tag("bench")
+    @Tag("release")
     void aDrillThatIsStoppedWhileTheLogIsAwaySwitchesItsNodeOnAgain() throws Exception {
         String home = cluster.owner();
         String other = home.equals("a") ? "b" : "a";

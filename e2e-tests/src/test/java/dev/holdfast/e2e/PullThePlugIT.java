@@ -45,7 +45,7 @@ class PullThePlugIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void theDatabaseComesBackElsewhereWhenItsNodeFallsSilent() throws Exception {
         pullTheOwner(true);
     }
@@ -115,7 +115,7 @@ class PullThePlugIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void nothingMovesWhenABystanderLosesPower() {
         String owner = cluster.owner();
         String bystander = cluster.processes().config().nodes().stream()

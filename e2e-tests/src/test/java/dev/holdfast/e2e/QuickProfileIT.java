@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Profile quick on a real cluster: first with the constant, then with the gap that rehearsed losses have shown. */
-@Tag("bench")
+@Tag("release")
 class QuickProfileIT {
 
     @Test

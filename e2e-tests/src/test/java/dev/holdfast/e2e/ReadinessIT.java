@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** What a node lacks is said before a failover, and holds none up. */
 @Order(30)
-@Tag("bench")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReadinessIT {
 

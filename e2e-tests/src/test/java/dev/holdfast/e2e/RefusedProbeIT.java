@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real PostgreSQL whose password is changed, which is stopped by hand, and which a hook holds for seconds. */
-@Tag("bench")
+@Tag("release")
 @Order(93)
 class RefusedProbeIT {
 

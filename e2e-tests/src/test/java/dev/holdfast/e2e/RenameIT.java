@@ -75,7 +75,7 @@ class RenameIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void backupsAndReceiptsGoWithTheGuest() throws Exception {
         TestTarget vault = TestTarget.create();
         try (TestCluster shared = TestCluster.withDatabase("diary", Duration.ofSeconds(2))) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The leading roles leave the nodes with guests by themselves, after ten minutes of calm. It costs no lease and moves no guest. */
-@Tag("bench")
+@Tag("release")
 class RoleMoveIT {
 
     private static final Duration STEP = Duration.ofMinutes(3);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Stories that are told by the simulator in every build, told by real processes: the same files. CrashingGuestIT tells one
  * more of them.
  */
-@Tag("bench")
+@Tag("release")
 @Order(20)
 class ScenarioIT {
 

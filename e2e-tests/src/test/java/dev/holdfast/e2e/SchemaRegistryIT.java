@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * needs the registry again. Skipped only where the registry cannot be fetched.
  */
 @Order(110)
-@Tag("bench")
+@Tag("release")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SchemaRegistryIT {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that the first release made with access control gets all that a new one has, while it runs. */
-@Tag("bench")
+@Tag("release")
 class SecuredUpgradeIT {
 
     private static final String GUEST = "files";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Certificates that last ten minutes, for an hour. {@code -Dlifetime=2m -Dminutes=6} is the same in short. */
-@Tag("bench")
+@Tag("release")
 class ShortCertificatesIT {
 
     @Test

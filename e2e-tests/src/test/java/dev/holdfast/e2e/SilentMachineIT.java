@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** A real virtual machine that updates, reboots, shuts down and hangs. It is frozen and copied all the while. */
-@Tag("bench")
+@Tag("release")
 @Order(94)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SilentMachineIT {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster with access control whose log stands still, so that its clients make their TLS connections anew all at once. */
-@Tag("bench")
+@Tag("release")
 class StalledClusterIT {
 
     private static final int STALLS = 3;

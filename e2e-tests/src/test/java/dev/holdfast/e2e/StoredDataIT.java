@@ -92,7 +92,7 @@ class StoredDataIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void itIsClosedWithItsDataAlthoughTheFirstTryEndsEarly() throws Exception {
         Path folder = Files.createDirectories(Path.of("target", "e2e", "closed-" + System.nanoTime()).toAbsolutePath());
         unpack("0de7403", folder);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of the release bda7e458 is stuck at a record that is too large. It goes on when it is updated. */
-@Tag("bench")
+@Tag("release")
 class StuckReleaseIT {
 
     private static final Duration WATCHED = Duration.ofSeconds(10);

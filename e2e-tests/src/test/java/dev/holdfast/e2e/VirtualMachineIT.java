@@ -86,7 +86,7 @@ class VirtualMachineIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aMachineThatBootsByUefiHasItsVariablesWhereverItGoes() throws Exception {
         try (TestCluster cluster = machine()) {
             cluster.keepFromOthers();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The steps of docs/watchdog.md on a cluster that was installed from the package. Node a has a simulated device. A real one is too slow
  * for a whole node here: the guard's WatchdogDeviceIT has it in an emulated machine.
  */
-@Tag("bench")
+@Tag("release")
 @NeedsMachines
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * itself fails if a row that was lost is not in what the returned node kept; here it must have kept something, and have
  * come back by an increment. DatabaseOnPoolsIT tells the same of a file.
  */
-@Tag("bench")
+@Tag("release")
 class ZfsPullIT {
 
     @BeforeAll

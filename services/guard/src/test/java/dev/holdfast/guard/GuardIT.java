@@ -123,7 +123,7 @@ class GuardIT {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void allGuestsThatAClusterMayHaveRunOnOneNodeAndDieTogether() throws Exception {
         arm(FIRST, LONG_WD);
         for (int i = 1; i <= GuestLimit.MOST; i++) {

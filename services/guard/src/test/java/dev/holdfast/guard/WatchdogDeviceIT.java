@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The real supervisor and guard with Linux's driver of QEMU's i6300esb, set to 3 s. Each test boots a virtual machine, whose clock
  * counts instructions. No watchdog device of this machine is opened.
  */
-@Tag("bench")
+@Tag("release")
 class WatchdogDeviceIT {
 
     private static final Pattern FACT = Pattern.compile("^(\\w+)=(.*)\\r\\n", Pattern.MULTILINE);

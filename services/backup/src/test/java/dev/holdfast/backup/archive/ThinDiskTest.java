@@ -40,7 +40,7 @@ class ThinDiskTest extends ArchiveFixture {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aDiskOfTwoGibibytesOnZfsIsRestoredToAFileSystemOfAnEighthOfThat() throws Exception {
         assumeTrue(shell(temp, "zpool list >/dev/null 2>&1 && id -u || true").equals("0\n"), "needs root and ZFS");
         String pool = "hfthin" + ProcessHandle.current().pid();

@@ -41,14 +41,14 @@ class MachineProofTest {
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aMachineWithUefiAnswersAtAForwardedPort() throws Exception {
         assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http")
                 .at("10.77.0.50"));
     }
 
     @Test
-    @Tag("bench")
+    @Tag("release")
     void aMachineWithoutANetworkAnswersByItsAgent() throws Exception {
         assertProven(machine("memory: 160MiB, agent: true", "agent"));
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * All brokers lose their power and one stays away: the other two lead every partition, and have every record that was
  * acknowledged. In all orders of dying and returning; {@code "-Dorder=abc .*"} runs those that die so.
  */
-@Tag("bench")
+@Tag("release")
 class ColdStartOrdersIT {
     private static final String TOPIC = TopicCatalogue.NODE_HEARTBEATS.name();
     private static final String GROUP = "orders";

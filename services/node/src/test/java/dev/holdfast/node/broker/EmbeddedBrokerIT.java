@@ -253,7 +253,7 @@ class EmbeddedBrokerIT {
     /** A race with the end of Kafka's own session, which a busy machine can lose. */
     @Test
     @Order(5)
-    @Tag("bench")
+    @Tag("release")
     void theSuccessorOfASilencedControllerFencesItsBrokerWhichRejoinsOnceHealed() throws Exception {
         String controller = nodes.controller(admin);
         int id = new NodeConfig(nodes.config, controller).id();
