@@ -12,7 +12,7 @@
   <name>Holdfast: console</name>
 
   <dependencies>
-    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-operations</artifactId></dependency>
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>

@@ -38,7 +38,7 @@ class RoomsTest {
     @CsvSource({
         "services/cluster, cluster core encoding schemas messaging guard",
         "services/view,    view cluster core encoding schemas audit messaging",
-        "services/console, console view cluster core encoding schemas audit messaging",
+        "services/console, console operations view cluster core encoding schemas audit messaging",
         "lab/simulator,    simulator core encoding schemas",
     })
     void aLowModuleUsesOnlyTheModulesThatItMay(String module, String allowed) {

@@ -2,8 +2,8 @@ package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.Operator;
 import dev.holdfast.view.read.SettingsReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,9 +2,9 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.Operator;
 import picocli.CommandLine.Command;
 
 /** Wants nothing decided about a guest. */

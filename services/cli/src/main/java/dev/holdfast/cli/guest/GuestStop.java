@@ -2,7 +2,7 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.view.read.Operator;
+import dev.holdfast.operations.request.Operator;
 import picocli.CommandLine.Command;
 
 /** Wants a guest stopped. */

@@ -4,9 +4,9 @@ import dev.holdfast.cli.guest.FirstStart;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.restore.RestoreCluster;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.Operator;
 import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 

@@ -1,12 +1,12 @@
 package dev.holdfast.cli.verb;
 
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Host;
-import dev.holdfast.view.read.Operator;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.verb;
 
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.Operator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 

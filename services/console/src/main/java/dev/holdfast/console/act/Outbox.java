@@ -2,9 +2,9 @@ package dev.holdfast.console.act;
 
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.Operator;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

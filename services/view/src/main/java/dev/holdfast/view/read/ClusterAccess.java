@@ -135,7 +135,7 @@ public final class ClusterAccess implements AutoCloseable {
     }
 
     /** Where requests go if the brokers do not take them from this user; empty if they do. */
-    Optional<RequestClient> requests() {
+    public Optional<RequestClient> requests() {
         boolean isPerson = settings.credentials() instanceof Credentials.NameAndPassword user
                 && !ClusterSecrets.USERS.contains(user.user());
         return isPerson || isNode ? Optional.of(new RequestClient(cluster, settings.credentials())) : Optional.empty();

@@ -1,4 +1,4 @@
-package dev.holdfast.view.read;
+package dev.holdfast.operations.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

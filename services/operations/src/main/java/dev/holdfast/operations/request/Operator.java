@@ -1,4 +1,4 @@
-package dev.holdfast.view.read;
+package dev.holdfast.operations.request;
 
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.wire.Outcome;
@@ -22,6 +22,12 @@ import dev.holdfast.encoding.StateKey;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.LastBeats;
+import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateReader;
+import dev.holdfast.view.read.Timeline;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
