@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.invariant;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;

@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.journal;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.ClusterState;

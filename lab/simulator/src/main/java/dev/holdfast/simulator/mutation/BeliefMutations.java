@@ -2,7 +2,7 @@ package dev.holdfast.simulator.mutation;
 
 import static dev.holdfast.simulator.mutation.DecisionMutations.with;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;

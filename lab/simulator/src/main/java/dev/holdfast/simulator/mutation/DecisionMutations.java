@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.mutation;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;

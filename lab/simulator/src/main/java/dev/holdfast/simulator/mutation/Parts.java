@@ -3,7 +3,7 @@ package dev.holdfast.simulator.mutation;
 import dev.holdfast.core.agent.DiskRule;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.StartRule;
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;

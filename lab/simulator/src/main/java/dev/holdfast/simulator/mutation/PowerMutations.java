@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.mutation;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.fence.CutOrder;
 import dev.holdfast.core.fence.CutPurpose;

@@ -7,7 +7,7 @@ import static dev.holdfast.simulator.invariant.RunningInvariantsTest.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.GuestEvent;

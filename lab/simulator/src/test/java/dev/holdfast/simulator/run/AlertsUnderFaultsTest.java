@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.alert.AlertMessage;
 import dev.holdfast.core.alert.Trouble;
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;

@@ -1,18 +1,18 @@
 package dev.holdfast.audit.replay;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.audit.fold.CheckpointParts;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.JournalEntry;
-import dev.holdfast.audit.fold.CheckpointParts;
 import dev.holdfast.core.event.JournalEntry.JournalCheckpoint;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
-import dev.holdfast.encoding.journal.EntityCodec;
-import dev.holdfast.encoding.journal.StateEntities;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.input.Consumed;
 import dev.holdfast.encoding.input.InputReader;
+import dev.holdfast.encoding.journal.EntityCodec;
+import dev.holdfast.encoding.journal.StateEntities;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package dev.holdfast.audit.whatif;
 
 import dev.holdfast.audit.fold.Past;
-import dev.holdfast.core.decide.DecisionMaker;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.NodeEvent;

@@ -7,7 +7,7 @@ import dev.holdfast.console.http.Response;
 import dev.holdfast.console.http.Route;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.RequestedState;

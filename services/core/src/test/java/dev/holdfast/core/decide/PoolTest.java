@@ -2,6 +2,7 @@ package dev.holdfast.core.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.FenceReport;

@@ -3,7 +3,7 @@ package dev.holdfast.node.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.wire.SlowDisk;
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;

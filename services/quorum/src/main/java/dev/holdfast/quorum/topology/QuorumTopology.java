@@ -1,7 +1,7 @@
 package dev.holdfast.quorum.topology;
 
-import dev.holdfast.core.decide.DecisionMaker;
 import dev.holdfast.core.decide.Stage;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.input.InputReader;

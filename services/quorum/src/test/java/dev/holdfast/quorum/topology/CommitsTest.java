@@ -2,7 +2,7 @@ package dev.holdfast.quorum.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;

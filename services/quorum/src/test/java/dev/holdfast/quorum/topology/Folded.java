@@ -1,6 +1,6 @@
 package dev.holdfast.quorum.topology;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.state.ClusterState;

@@ -7,7 +7,7 @@ import dev.holdfast.audit.check.AuditResult;
 import dev.holdfast.audit.check.Bounds;
 import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.Codecs;

@@ -1,6 +1,6 @@
 package dev.holdfast.view.cost;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;

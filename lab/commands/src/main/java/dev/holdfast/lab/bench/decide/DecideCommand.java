@@ -1,7 +1,7 @@
 package dev.holdfast.lab.bench.decide;
 
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;

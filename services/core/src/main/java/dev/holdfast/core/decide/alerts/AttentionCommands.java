@@ -3,8 +3,7 @@ package dev.holdfast.core.decide.alerts;
 import dev.holdfast.core.alert.AlertMessage;
 import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.alert.Attention;
-import dev.holdfast.core.decide.Commands;
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
@@ -84,7 +83,7 @@ public final class AttentionCommands {
     private static Answer test(Turn turn, OperatorCommand command, String asked) {
         ClusterState state = turn.state();
         if (asked != null && !state.isNode(asked)) {
-            return Answer.no(Commands.noNode(state, asked));
+            return Answer.no(Answer.noNode(state, asked));
         }
         String node =
                 asked != null ? asked : Deliveries.sender(state, List.of()).orElse(null);

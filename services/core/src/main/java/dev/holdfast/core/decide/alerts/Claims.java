@@ -3,8 +3,7 @@ package dev.holdfast.core.decide.alerts;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Subject;
-import dev.holdfast.core.decide.Commands;
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
@@ -38,7 +37,7 @@ final class Claims {
             return Answer.no(
                     subject.kind() == Subject.Kind.GUEST
                             ? "no guest '" + subject.name() + "'"
-                            : Commands.noNode(state, subject.name()));
+                            : Answer.noNode(state, subject.name()));
         }
         if (held != null && !isOf(held, who) && !request.takeOver()) {
             return Answer.no(holder(state, held) + "; talk to them, or take over");

@@ -4,7 +4,7 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupRequest;
 import dev.holdfast.core.backup.BackupWait;
 import dev.holdfast.core.backup.Backups;
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;

@@ -1,8 +1,9 @@
 package dev.holdfast.core.decide.fencing;
 
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.FencingChangeRule;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.Rule;
@@ -46,21 +47,6 @@ public final class FenceCommands {
         };
     }
 
-    /** What is under way for the power of that node; null if nothing is. */
-    static String busy(NodeState node) {
-        NodeFencing fencing = NodeFencing.of(node);
-        if (fencing.test() != null) {
-            return "the test of " + fencing.test().level() + " of " + node.name() + " is under way";
-        }
-        if (fencing.cut() != null) {
-            return node.name() + " is being cut by " + fencing.cut().by();
-        }
-        return fencing.off() != null && fencing.off().openOn() != null
-                ? node.name() + " is being switched on by "
-                        + fencing.off().openOn().by()
-                : null;
-    }
-
     private static Answer test(Turn turn, NodeState node, OperatorCommand command, String level) {
         ClusterState state = turn.state();
         if (!node.fencing().levels().containsKey(level)) {
@@ -85,7 +71,7 @@ public final class FenceCommands {
 
     private static Optional<String> anyBusy(ClusterState state) {
         return state.nodes().values().stream()
-                .map(FenceCommands::busy)
+                .map(FencingChangeRule::busy)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(busy -> busy + ": ask again when that is over");
@@ -144,8 +130,8 @@ public final class FenceCommands {
 
     /** What was switched off is switched on, trusted or not. An untested level may be another machine's, and is left alone. */
     private static Answer restore(Turn turn, NodeState node, String who) {
-        if (busy(node) != null) {
-            return Answer.no(busy(node) + ": ask again when that is over");
+        if (FencingChangeRule.busy(node) != null) {
+            return Answer.no(FencingChangeRule.busy(node) + ": ask again when that is over");
         }
         PowerCut off = node.fencing().off();
         List<String> levels = PowerRules.names(PowerRules.levelsOf(turn.state(), node.name())).stream()

@@ -1,10 +1,12 @@
 package dev.holdfast.core.decide.fencing;
 
-import dev.holdfast.core.decide.Commands;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.Silence;
+import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.decide.placement.ReadinessRules;
 import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.event.ClusterEvent;
@@ -183,7 +185,7 @@ public final class Fencing implements Stage {
         String refusal = changed != null ? changed : switch (node.liveness()) {
             case ABSENT -> turn.state().isNode(confirm.node())
                     ? confirm.node() + " has never beaten: it runs nothing"
-                    : Commands.noNode(turn.state(), confirm.node());
+                    : Answer.noNode(turn.state(), confirm.node());
             case LIVE -> confirm.node() + " beats: it is not off";
             case FENCED -> confirm.node() + " is fenced already";
             case SUSPECT, LAPSED, STOPPED -> null;

@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.fencing;
 
-import dev.holdfast.core.decide.Commands;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.NodeEvent;
@@ -59,7 +59,7 @@ final class LevelVerification {
     static void filed(Turn turn, FenceCheck check) {
         ClusterState state = turn.state();
         if (!state.isNode(check.by())) {
-            PowerRules.refuse(turn, Commands.noNode(state, check.by()));
+            PowerRules.refuse(turn, Answer.noNode(state, check.by()));
             return;
         }
         LevelState before = NodeFencing.of(state.node(check.node())).levels().get(check.level());

@@ -6,6 +6,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.Rule;

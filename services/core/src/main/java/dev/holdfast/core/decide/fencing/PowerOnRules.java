@@ -1,6 +1,7 @@
 package dev.holdfast.core.decide.fencing;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutPurpose;

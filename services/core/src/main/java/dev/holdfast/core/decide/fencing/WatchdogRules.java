@@ -1,7 +1,8 @@
 package dev.holdfast.core.decide.fencing;
 
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.FencingChangeRule;
 import dev.holdfast.core.decide.membership.VoterSync;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.event.NodeEvent;
@@ -86,8 +87,8 @@ public final class WatchdogRules {
 
     private static String refusalOf(ClusterState state, NodeState node) {
         for (NodeState other : state.nodes().values()) {
-            if (FenceCommands.busy(other) != null) {
-                return FenceCommands.busy(other) + "; wait until that is over";
+            if (FencingChangeRule.busy(other) != null) {
+                return FencingChangeRule.busy(other) + "; wait until that is over";
             }
             if (trialOf(other) != null) {
                 return "the watchdog of " + other.name() + " is being tested; wait until that is over";

@@ -3,7 +3,6 @@ package dev.holdfast.core.decide.membership;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.fencing.Silence;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;

@@ -1,6 +1,5 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.decide.fencing.FencingChangeRule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.state.ClusterState;

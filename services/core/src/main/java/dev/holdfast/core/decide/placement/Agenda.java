@@ -13,12 +13,12 @@ import java.util.TreeSet;
  * The guests that may have a step to take: those that are not settled, and all on a node that may send its guests away. For any
  * other guest {@link NextStep} decides nothing. A step changes no node and no other guest, so one agenda holds for a whole turn.
  */
-final class Agenda {
+public final class Agenda {
 
     private Agenda() {}
 
     /** Their names, in order. */
-    static Collection<String> of(ClusterState state) {
+    public static Collection<String> of(ClusterState state) {
         SortedSet<String> names = null;
         for (NodeState node : state.nodes().values()) {
             if (node.isLive() && maySendAway(node)) {

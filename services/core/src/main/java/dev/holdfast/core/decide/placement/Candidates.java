@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Commands;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.membership.RoleRules;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
@@ -144,7 +144,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
     private static String refusalApartFromPool(ClusterState state, GuestState guest, String name, boolean countsMemory) {
         NodeState node = state.node(name);
         if (!state.isNode(name)) {
-            return Commands.noNode(state, name);
+            return Answer.noNode(state, name);
         }
         if (!guest.spec().replication().isTarget(name)) {
             return name + " is not in replication.targets " + guest.spec().replication().targets();

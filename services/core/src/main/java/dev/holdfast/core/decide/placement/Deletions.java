@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
@@ -64,7 +64,7 @@ public final class Deletions {
     }
 
     /** Orders what is due. Nothing is deleted while the log is in doubt. */
-    static void run(Turn turn) {
+    public static void run(Turn turn) {
         for (Deletion deletion : turn.state().storage().deletions()) {
             ClusterState state = turn.state();
             NodeState node = state.node(deletion.node());

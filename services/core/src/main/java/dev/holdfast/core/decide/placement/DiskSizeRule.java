@@ -7,12 +7,12 @@ import dev.holdfast.core.state.GuestState;
 import java.util.Objects;
 
 /** A disk never gets smaller. A size that stays as it was is not judged, so that it blocks no other change. */
-final class DiskSizeRule {
+public final class DiskSizeRule {
 
     private DiskSizeRule() {}
 
     /** Why the guest, null if it is new, cannot be changed so; null if it can. */
-    static String refusalOf(GuestState known, GuestSpec next) {
+    public static String refusalOf(GuestState known, GuestSpec next) {
         if (known == null || known.spec().machine() == null || next.machine() == null) {
             return null;
         }

@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.Snapshot;

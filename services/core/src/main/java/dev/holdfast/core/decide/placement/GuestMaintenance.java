@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Commands;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
@@ -22,21 +22,21 @@ public final class GuestMaintenance {
 
     private GuestMaintenance() {}
 
-    public static Commands.Answer answer(Turn turn, GuestState guest, OperatorCommand command) {
+    public static Answer answer(Turn turn, GuestState guest, OperatorCommand command) {
         return command.request() instanceof OperatorCommand.BeginGuestMaintenance begin
                 ? begin(turn, guest, command, begin.duration())
                 : end(turn, guest, command);
     }
 
-    private static Commands.Answer begin(Turn turn, GuestState guest, OperatorCommand command, Duration duration) {
+    private static Answer begin(Turn turn, GuestState guest, OperatorCommand command, Duration duration) {
         if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
-            return Commands.Answer.no("maintenance must last from 1 s to 7 days, not " + duration.toMillis() + " ms");
+            return Answer.no("maintenance must last from 1 s to 7 days, not " + duration.toMillis() + " ms");
         }
         if (!turn.state().hasNodeTimers()) {
-            return Commands.Answer.no("the nodes have only just started; ask again in a moment");
+            return Answer.no("the nodes have only just started; ask again in a moment");
         }
         turn.decide(Rule.OPERATOR, begun(guest, command, duration));
-        return Commands.Answer.yes(guest.name() + " is in maintenance for " + DurationText.of(duration)
+        return Answer.yes(guest.name() + " is in maintenance for " + DurationText.of(duration)
                 + ": its probe only reports, and the loss of its node is still failed over");
     }
 
@@ -46,21 +46,21 @@ public final class GuestMaintenance {
     }
 
     /** The person has perhaps only just started its service again, so a silent guest gets the time of a start. */
-    private static Commands.Answer end(Turn turn, GuestState guest, OperatorCommand command) {
+    private static Answer end(Turn turn, GuestState guest, OperatorCommand command) {
         Supervision.Maintenance maintenance = guest.supervised().maintenance();
         if (maintenance == null) {
-            return Commands.Answer.yes(guest.name() + " is not in maintenance");
+            return Answer.yes(guest.name() + " is not in maintenance");
         }
         if (maintenance.silent()) {
             Duration within = guest.spec().probe().timing().startWithin();
             turn.decide(Rule.OPERATOR, begun(guest, command, within));
-            return Commands.Answer.yes(guest.name() + " does not answer yet: its maintenance ends in "
+            return Answer.yes(guest.name() + " does not answer yet: its maintenance ends in "
                     + DurationText.of(within) + " (probe.startWithin), and it is restarted unless it answers by then");
         }
         turn.decide(
                 Rule.OPERATOR,
                 new SupervisionEvent.GuestMaintenanceEnded(guest.name(), StoredText.of(command.who()) + " ended it"));
-        return Commands.Answer.yes("the maintenance of " + guest.name() + " is over");
+        return Answer.yes("the maintenance of " + guest.name() + " is over");
     }
 
     /** Ends a maintenance whose time is over, and restarts a guest that hangs. False if there is none such. */

@@ -14,11 +14,11 @@ import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Outage;
 
 /** What recovery reported. Reports about a runner that is none any more change nothing. */
-final class GuestReports {
+public final class GuestReports {
 
     private GuestReports() {}
 
-    static void take(Turn turn, GuestReport report) {
+    public static void take(Turn turn, GuestReport report) {
         GuestState guest = turn.state().guests().get(report.guest());
         Runner runner = new Runner(report.node(), report.incarnation(), report.epoch());
         if (guest == null) {

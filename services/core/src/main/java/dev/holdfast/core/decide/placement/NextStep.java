@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The next step of one guest towards what its owner wants, by the present state alone. Only guests on the {@link Agenda} are asked. */
-final class NextStep {
+public final class NextStep {
 
     /** Log time that a guest runs before it goes back to a preferred node. */
     private static final Duration BEFORE_FAILBACK = Duration.ofSeconds(60);
@@ -25,7 +25,7 @@ final class NextStep {
     private NextStep() {}
 
     /** Takes one step. False if there is none to take now. */
-    static boolean take(Turn turn, GuestState guest) {
+    public static boolean take(Turn turn, GuestState guest) {
         return GuestMaintenance.expire(turn, guest) || switch (guest.phase()) {
             case GuestPhase.Idle idle -> whenIdle(turn, guest);
             case GuestPhase.Promoting p -> voidIfFound(turn, guest, p.node())

@@ -35,7 +35,7 @@ public final class ReadinessRules {
 
     private ReadinessRules() {}
 
-    static void take(Turn turn, ReadinessReport report) {
+    public static void take(Turn turn, ReadinessReport report) {
         NodeState node = turn.state().node(report.node());
         if (!turn.state().isNode(report.node()) || !node.isActing(report.incarnation())) {
             return;

@@ -12,11 +12,11 @@ import dev.holdfast.core.state.Observation;
 import dev.holdfast.core.volume.FoundBranch;
 
 /** What replication reported. A promotion counts only for the outstanding (guest, epoch, incarnation): R11. */
-final class ReplicaReports {
+public final class ReplicaReports {
 
     private ReplicaReports() {}
 
-    static void take(Turn turn, ReplicaReport report) {
+    public static void take(Turn turn, ReplicaReport report) {
         if (report instanceof ReplicaReport.DeletionReport deletion) {
             Deletions.take(turn, deletion);
             return;

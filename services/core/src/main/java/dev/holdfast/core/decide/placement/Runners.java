@@ -20,7 +20,7 @@ public final class Runners {
     }
 
     /** A guest has just been declared that nodes run already, as after the loss of a log. */
-    static void findAll(Turn turn, String guest) {
+    public static void findAll(Turn turn, String guest) {
         for (NodeState node : turn.state().nodes().values()) {
             if (node.mayRunWhatItNames() && node.running().containsKey(guest)) {
                 found(turn, guest, new Runner(node.name(), node.incarnation(), node.running().get(guest)));

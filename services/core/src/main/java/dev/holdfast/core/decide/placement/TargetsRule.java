@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** A change of {@code replication.targets} never leaves a guest's newest data behind. */
-final class TargetsRule {
+public final class TargetsRule {
 
     private TargetsRule() {}
 
     /** Why the guest cannot have these targets; null if it can. */
-    static String refusalOf(ClusterState state, GuestSpecChange change) {
+    public static String refusalOf(ClusterState state, GuestSpecChange change) {
         ReplicationPolicy policy = change.spec().replication();
         for (String node : policy.targets()) {
             if (!state.isNode(node)) {

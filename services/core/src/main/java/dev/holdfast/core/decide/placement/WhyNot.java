@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.fencing.Silence;
+import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Machine;
+import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;

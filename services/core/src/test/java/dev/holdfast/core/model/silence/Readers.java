@@ -1,6 +1,6 @@
 package dev.holdfast.core.model.silence;
 
-import dev.holdfast.core.decide.DecisionMaker;
+import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.fold.Fold;

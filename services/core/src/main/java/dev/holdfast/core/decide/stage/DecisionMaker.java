@@ -1,9 +1,9 @@
-package dev.holdfast.core.decide;
+package dev.holdfast.core.decide.stage;
 
+import dev.holdfast.core.decide.Stage;
+import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.fencing.Fencing;
-import dev.holdfast.core.decide.membership.Liveness;
 import dev.holdfast.core.decide.membership.Quorum;
-import dev.holdfast.core.decide.placement.Placement;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;

@@ -1,6 +1,6 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.stage;
 
-import dev.holdfast.core.decide.Commands.Answer;
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.backup.BackupOrders;
 import dev.holdfast.core.decide.backup.BackupRules;

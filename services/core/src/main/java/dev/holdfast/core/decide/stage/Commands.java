@@ -1,5 +1,7 @@
-package dev.holdfast.core.decide;
+package dev.holdfast.core.decide.stage;
 
+import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.alerts.AttentionCommands;
 import dev.holdfast.core.decide.backup.BackupRequests;
 import dev.holdfast.core.decide.fencing.FenceCommands;
@@ -9,7 +11,6 @@ import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.placement.Deletions;
 import dev.holdfast.core.decide.placement.DrillRule;
 import dev.holdfast.core.decide.placement.GuestMaintenance;
-import dev.holdfast.core.decide.placement.Renames;
 import dev.holdfast.core.decide.placement.ReplicationCommands;
 import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.event.ClusterEvent;
@@ -104,17 +105,6 @@ public final class Commands {
         Answer on(Turn turn, NodeState node);
     }
 
-    public record Answer(boolean accepted, String text) {
-
-        public static Answer yes(String text) {
-            return new Answer(true, text);
-        }
-
-        public static Answer no(String text) {
-            return new Answer(false, text);
-        }
-    }
-
     private static void onGuest(Turn turn, OperatorCommand command, String name, Verb verb) {
         GuestState guest = turn.state().guests().get(name);
         Answer answer = guest == null
@@ -126,7 +116,7 @@ public final class Commands {
     private static void onNode(Turn turn, OperatorCommand command, String name, NodeVerb verb) {
         answer(turn, command, turn.state().isNode(name)
                 ? verb.on(turn, turn.state().node(name))
-                : Answer.no(noNode(turn.state(), name)));
+                : Answer.no(Answer.noNode(turn.state(), name)));
     }
 
     private static void answer(Turn turn, OperatorCommand command, Answer answer) {
@@ -286,9 +276,5 @@ public final class Commands {
         return state.node(node).isLive() && guest.isWanted()
                 ? null
                 : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().name().toLowerCase(Locale.ROOT);
-    }
-
-    public static String noNode(ClusterState state, String name) {
-        return "no node '" + name + "'; the nodes are " + state.settings().nodes();
     }
 }

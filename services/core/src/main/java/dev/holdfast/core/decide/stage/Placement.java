@@ -1,6 +1,5 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.stage;
 
-import dev.holdfast.core.decide.Commands;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.Turn;
@@ -8,6 +7,15 @@ import dev.holdfast.core.decide.alerts.Alerting;
 import dev.holdfast.core.decide.backup.BackupRules;
 import dev.holdfast.core.decide.fencing.WatchdogRules;
 import dev.holdfast.core.decide.membership.RoleRules;
+import dev.holdfast.core.decide.placement.Agenda;
+import dev.holdfast.core.decide.placement.Deletions;
+import dev.holdfast.core.decide.placement.DiskSizeRule;
+import dev.holdfast.core.decide.placement.GuestReports;
+import dev.holdfast.core.decide.placement.NextStep;
+import dev.holdfast.core.decide.placement.ReadinessRules;
+import dev.holdfast.core.decide.placement.ReplicaReports;
+import dev.holdfast.core.decide.placement.Runners;
+import dev.holdfast.core.decide.placement.TargetsRule;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;

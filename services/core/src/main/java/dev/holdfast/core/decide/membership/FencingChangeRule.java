@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.fencing;
+package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettingsRule;
@@ -24,10 +24,8 @@ public final class FencingChangeRule {
             return "fencing." + violations.getFirst();
         }
         for (NodeState node : state.nodes().values()) {
-            List<FenceLevel> levels =
-                    next.fencing() == null ? List.of() : next.fencing().levelsOf(node.name());
-            String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : FenceCommands.busy(node);
-            if (busy != null && !levels.equals(PowerRules.levelsOf(state, node.name()))) {
+            String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : busy(node);
+            if (busy != null && !levelsOf(next, node).equals(levelsOf(state.settings(), node))) {
                 return busy + ": its levels cannot change now; ask again when that is over";
             }
         }
@@ -38,5 +36,24 @@ public final class FencingChangeRule {
     private static boolean waitsForPower(NodeState node) {
         PowerCut off = NodeFencing.of(node).off();
         return node.liveness() == Liveness.FENCED && off != null && off.leftOff() == null;
+    }
+
+    /** What is under way for the power of that node; null if nothing is. */
+    public static String busy(NodeState node) {
+        NodeFencing fencing = NodeFencing.of(node);
+        if (fencing.test() != null) {
+            return "the test of " + fencing.test().level() + " of " + node.name() + " is under way";
+        }
+        if (fencing.cut() != null) {
+            return node.name() + " is being cut by " + fencing.cut().by();
+        }
+        return fencing.off() != null && fencing.off().openOn() != null
+                ? node.name() + " is being switched on by "
+                        + fencing.off().openOn().by()
+                : null;
+    }
+
+    private static List<FenceLevel> levelsOf(ClusterSettings settings, NodeState node) {
+        return settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
     }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.fencing;
+package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;

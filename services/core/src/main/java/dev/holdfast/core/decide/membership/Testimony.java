@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.fencing;
+package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.state.Base;
@@ -24,7 +24,7 @@ public final class Testimony {
     }
 
     /** How many witnesses whose testimony counts have proven that much. Asked with every beat about every node. */
-    static int provenBy(ClusterState state, NodeState subject, Duration needed) {
+    public static int provenBy(ClusterState state, NodeState subject, Duration needed) {
         double rho = state.settings().timing().rho();
         int witnesses = 0;
         for (Map.Entry<String, Base> entry : subject.bases().entrySet()) {

@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.membership;
+package dev.holdfast.core.decide.stage;
 
 import static dev.holdfast.core.state.Liveness.FENCED;
 import static dev.holdfast.core.state.Liveness.LAPSED;
@@ -9,7 +9,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.fencing.Testimony;
+import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.decide.placement.Pools;
 import dev.holdfast.core.decide.placement.Runners;
 import dev.holdfast.core.event.ClusterEvent;
