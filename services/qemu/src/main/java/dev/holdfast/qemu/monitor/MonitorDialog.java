@@ -1,5 +1,6 @@
 package dev.holdfast.qemu.monitor;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -127,15 +128,7 @@ public final class MonitorDialog implements Closeable {
 
     /** A text as it stands in JSON, with its quotation marks. */
     public static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (char each : text.toCharArray()) {
-            if (each < ' ') {
-                quoted.append("\\u%04x".formatted((int) each));
-            } else {
-                quoted.append(each == '"' || each == '\\' ? "\\" : "").append(each);
-            }
-        }
-        return quoted.append('"').toString();
+        return new TextNode(text).toString();
     }
 
     @Override

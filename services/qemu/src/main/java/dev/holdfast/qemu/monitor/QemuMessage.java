@@ -1,53 +1,79 @@
 package dev.holdfast.qemu.monitor;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/**
- * One line that QEMU or its agent wrote: a JSON object. Only names and simple values are read, which is all that is needed of
- * them; a quotation mark inside a text is escaped, so no text can pass for a name.
- */
-public record QemuMessage(String line) {
+/** One line that QEMU or its agent wrote: a JSON object. A line that is no JSON has no values. */
+public final class QemuMessage {
 
-    private static final String TEXT = "\"%s\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)*)\"";
-    private static final String NUMBER = "\"%s\"\\s*:\\s*([0-9]{1,18})\\b";
-    /** An object. A job that failed has a text of that name. */
-    private static final Pattern REFUSAL = Pattern.compile("\"error\"\\s*:\\s*\\{");
-    /** Possessive: a long answer must not be gone through again and again. */
-    private static final Pattern INNERMOST = Pattern.compile("\\{(?:[^{}\"]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+}");
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final String line;
+    private final JsonNode tree;
+
+    public QemuMessage(String line) {
+        this(line, parsed(line));
+    }
+
+    private QemuMessage(String line, JsonNode tree) {
+        this.line = line;
+        this.tree = tree;
+    }
+
+    public String line() {
+        return line;
+    }
 
     /** What happened, {@code SHUTDOWN}; empty if this is an answer. */
     public Optional<String> event() {
         return text("event");
     }
 
-    /** Why a command failed; empty if it did not. */
+    /** Why a command failed; empty if it did not. A job that failed has a text of that name, not an object. */
     public Optional<String> error() {
-        return REFUSAL.matcher(line).find() ? Optional.of(text("desc").orElse(line)) : Optional.empty();
+        return tree.path("error").isObject() ? Optional.of(text("desc").orElse(line)) : Optional.empty();
     }
 
     public boolean isAnswer() {
-        return line.contains("\"return\"") || line.contains("\"error\"");
+        return tree.has("return") || tree.has("error");
     }
 
-    /** The text of that name, wherever it stands. */
+    /** The first text of that name, wherever it stands. */
     public Optional<String> text(String name) {
-        Matcher found = Pattern.compile(TEXT.formatted(Pattern.quote(name))).matcher(line);
-        return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+        return tree.findValues(name).stream().filter(JsonNode::isTextual).map(JsonNode::asText).findFirst();
     }
 
-    /** The number of that name, wherever it stands. */
+    /** The first number of that name, wherever it stands. */
     public OptionalLong number(String name) {
-        Matcher found = Pattern.compile(NUMBER.formatted(Pattern.quote(name))).matcher(line);
-        return found.find() ? OptionalLong.of(Long.parseLong(found.group(1))) : OptionalLong.empty();
+        return numbers(name).findFirst();
+    }
+
+    public LongStream numbers(String name) {
+        return tree.findValues(name).stream().filter(JsonNode::isIntegralNumber).mapToLong(JsonNode::asLong);
     }
 
     /** The objects in it that have no objects in them: the members of most lists. */
     public List<QemuMessage> innermost() {
-        return INNERMOST.matcher(line).results().map(MatchResult::group).map(QemuMessage::new).toList();
+        return innermost(tree).map(each -> new QemuMessage(each.toString(), each)).toList();
+    }
+
+    private static Stream<JsonNode> innermost(JsonNode node) {
+        List<JsonNode> inside = node.valueStream().flatMap(QemuMessage::innermost).toList();
+        return inside.isEmpty() && node.isObject() ? Stream.of(node) : inside.stream();
+    }
+
+    private static JsonNode parsed(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (JsonProcessingException broken) {
+            return MissingNode.getInstance();
+        }
     }
 }

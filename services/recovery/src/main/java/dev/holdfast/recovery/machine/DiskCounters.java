@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * How much a machine has read and written, by QEMU's {@code query-blockstats}. Those are the counters of its devices:
@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
  */
 final class DiskCounters {
 
-    private static final Pattern BYTES = Pattern.compile("\"(?:rd|wr|unmap)_bytes\"\\s*:\\s*([0-9]{1,18})\\b");
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
 
     private final BlockingQueue<Long> answers = new LinkedBlockingQueue<>();
@@ -22,9 +21,8 @@ final class DiskCounters {
 
     void hear(QemuMessage message) {
         if (message.number("rd_bytes").isPresent()) {
-            answers.add(BYTES.matcher(message.line())
-                    .results()
-                    .mapToLong(counter -> Long.parseLong(counter.group(1)))
+            answers.add(Stream.of("rd_bytes", "wr_bytes", "unmap_bytes")
+                    .flatMapToLong(message::numbers)
                     .sum());
         }
     }
