@@ -5,7 +5,7 @@ import dev.holdfast.lab.evidence.DoubleRunReport;
 import dev.holdfast.lab.load.Gap;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.Occurrence.Decided;
-import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param gap what the client saw of it; empty if nothing
  */
 record Observed(
-        Moment pulledAt, String victim, boolean guestHit, Phases phases, Optional<Gap> gap, Duration limit) {
+        Moment pulledAt, String victim, boolean guestHit, Phases phases, Optional<Gap> gap) {
 
     Long suspectedMs() {
         return millis(phases.suspected());
@@ -49,36 +49,40 @@ record Observed(
 
     void print(Narrator narrator, RunResult result, ReplayResult replay, DoubleRunReport evidence) {
         narrator.say("");
-        narrator.say("Seen from outside in run " + result.run() + ": " + victim + " pulled by "
+        narrator.say("Result of run " + result.run() + ": " + victim + " pulled by "
                 + result.how().name().toLowerCase(Locale.ROOT) + ", profile " + result.profile());
-        line(narrator, "suspected", suspectedMs(), "");
-        line(narrator, "fenced", fencedMs(), "");
-        if (guestHit) {
-            line(narrator, "promoted", promotedMs(), "");
-            line(narrator, "started", startedMs(), "");
-            line(narrator, "answering", answeredMs(), "limit " + Span.of(limit));
-        }
-        narrator.say("  outage seen by the client    " + (result.outageMs() == null ? "none"
-                : Span.of(Duration.ofMillis(result.outageMs()))));
-        if (guestHit) {
-            narrator.say("  data-loss window             " + (result.dataLossWindowMs() == null ? "unknown"
-                    : Span.of(Duration.ofMillis(result.dataLossWindowMs())) + ": a snapshot every "
-                            + Span.of(result.interval()) + ", which paused the guest for " + result.snapshotPauseMs() + " ms"));
-        }
-        narrator.say("  rows acknowledged, lost      " + result.rowsAcknowledged() + ", " + result.rowsLost()
-                + (guestHit && result.rowsLost() != null && result.rowsLost() > 0 && result.verdict() == Verdict.PASS
-                        ? ", all within the data-loss window" : ""));
-        narrator.say("  guests running twice         " + result.doubleRuns() + " by the evidence of "
-                + evidence.runs() + " guest processes");
-        narrator.say("  fenced without cause         " + result.falseFencings());
-        narrator.say("  replay of the journal        " + replay.mismatches() + " mismatches in " + replay.decisions()
-                + " decisions");
-        narrator.say("  verdict                      " + result.verdict().name()
-                + (result.reason() == null ? "" : ": " + result.reason()));
+        gap.ifPresentOrElse(seen -> printOutage(narrator, seen), () -> line(narrator, "outage", "none"));
+        line(narrator, "data lost", loss(result));
+        line(narrator, "double runs", result.doubleRuns() + ", by the evidence of " + evidence.runs() + " guest processes");
+        line(narrator, "false fences", String.valueOf(result.falseFencings()));
+        line(narrator, "replay", replay.mismatches() + " mismatches in " + replay.decisions() + " decisions");
+        line(narrator, "verdict", result.verdict().name() + (result.reason() == null ? "" : ": " + result.reason()));
     }
 
-    private static void line(Narrator narrator, String what, Long millis, String detail) {
-        narrator.say("  %-10s %10s   %s".formatted(
-                what, millis == null ? "never" : "%.3f s".formatted(millis / 1000.0), detail).stripTrailing());
+    private void printOutage(Narrator narrator, Gap seen) {
+        List<OutageParts.Mark> marks = List.of(
+                new OutageParts.Mark("until " + victim + " was suspected", suspectedMs()),
+                new OutageParts.Mark("until " + victim + " was fenced", fencedMs()),
+                new OutageParts.Mark("to promote the replica", promotedMs()),
+                new OutageParts.Mark("to start the guest", startedMs()));
+        OutageParts outage = OutageParts.of(pulledAt.millisTo(seen.from()), seen.length().toMillis(), marks,
+                seen.ended() ? "until the guest answered" : "and still no answer");
+        line(narrator, "outage", OutageParts.seconds(outage.tenths()).strip() + ", as the client saw it");
+        if (guestHit) {
+            outage.parts().forEach(part -> line(narrator, "", OutageParts.seconds(part.tenths()) + "  " + part.phase()));
+        }
+    }
+
+    private String loss(RunResult result) {
+        if (result.rowsLost() == null) {
+            return "unknown";
+        }
+        boolean isInWindow = result.rowsLost() > 0 && result.dataLossWindowMs() != null && result.verdict() == Verdict.PASS;
+        return result.rowsLost() + " of " + result.rowsAcknowledged() + " acknowledged rows"
+                + (isInWindow ? ", all written after the last snapshot (one every " + Span.of(result.interval()) + ")" : "");
+    }
+
+    private static void line(Narrator narrator, String what, String value) {
+        narrator.say("  %-12s  %s".formatted(what, value));
     }
 }

@@ -24,7 +24,6 @@ import dev.holdfast.view.read.TopicTail;
 import dev.holdfast.view.receipt.ReceiptText;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -225,7 +224,7 @@ public final class Rehearsal {
         Duration limit = settings.limitInForce();
         await(load, guestHit, limit, before, incarnation);
         Phases phases = Phases.of(decisionsFrom(before), victim, incarnation);
-        Observed observed = new Observed(pulledAt, victim, guestHit, phases, load.gapOf(pulledAt.nanoTime()), limit);
+        Observed observed = new Observed(pulledAt, victim, guestHit, phases, load.gapOf(pulledAt.nanoTime()));
         return judge(number, settings, load, roles, observed);
     }
 
@@ -346,7 +345,8 @@ public final class Rehearsal {
 
     private void print(Receipt found) {
         narrator.say("");
-        ReceiptText.lines(found, cluster.local().config().name(), ZoneId.systemDefault()).forEach(narrator::say);
+        narrator.say("What the journal proves (--html FILE saves the whole receipt)");
+        ReceiptText.proof(found).forEach(narrator::say);
     }
 
     private ReplayResult replay() {

@@ -1,6 +1,8 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.lab.load.Gap;
 import dev.holdfast.lab.load.LoadListener;
 import dev.holdfast.setup.local.Pulled;
@@ -42,7 +44,9 @@ final class Story implements LoadListener {
 
     private void tell(Decided decided) {
         long millis = pulledAt.millisTo(decided.at());
-        if (millis >= 0 && !(decided.decision().event() instanceof ClusterEvent.CommandAnswered)) {
+        Event event = decided.decision().event();
+        // A recovery has the log's own figures for outage and loss. The result states what the client saw.
+        if (millis >= 0 && !(event instanceof ClusterEvent.CommandAnswered || event instanceof GuestEvent.GuestRecovered)) {
             narrator.at(millis, decided.entity(), decided.summary());
         }
     }
@@ -50,15 +54,14 @@ final class Story implements LoadListener {
     @Override
     public synchronized void lost(long lastAnswerAt) {
         if (pulledAt != null) {
-            narrator.at(pulledAt.millisTo(System.nanoTime()), CLIENT, "no answer; the last one came at %+d ms"
-                    .formatted(pulledAt.millisTo(lastAnswerAt)));
+            narrator.at(pulledAt.millisTo(System.nanoTime()), CLIENT, "no answer");
         }
     }
 
     @Override
     public synchronized void answering(Gap gap) {
         if (pulledAt != null) {
-            narrator.at(pulledAt.millisTo(gap.to()), CLIENT, "answered again, after " + Span.of(gap.length()));
+            narrator.at(pulledAt.millisTo(gap.to()), CLIENT, "answered again");
         }
     }
 }

@@ -45,6 +45,20 @@ public final class ReceiptText {
         if (words.kept(receipt) != null) {
             field(lines, "  kept", words.kept(receipt));
         }
+        lines.addAll(proof(receipt));
+        field(lines, "settings", ReceiptWords.timing(receipt));
+        lines.add("  decisions, each with its journal entry and the start of its hash:");
+        for (Line line : receipt.decisions()) {
+            lines.add("    %6d  entry %-8d %s  %10s  %s".formatted(
+                    line.decision().sequence(), line.entry(), line.hash().substring(0, SHORT),
+                    ReceiptWords.after(line.after()), line.decision().event().summary()));
+        }
+        return lines;
+    }
+
+    /** The lines that show why the guest could start elsewhere. */
+    public static List<String> proof(Receipt receipt) {
+        List<String> lines = new ArrayList<>();
         field(lines, "ran on", ReceiptWords.runner(receipt.from()));
         field(lines, "runs on", ReceiptWords.runner(receipt.to()));
         field(lines, "rule", receipt.proof().rule() + ": " + ReceiptWords.rule(receipt));
@@ -53,13 +67,6 @@ public final class ReceiptText {
             field(lines, "  witness", "%s, incarnation %s: heartbeats at offsets %d to %d prove %s, needed %s".formatted(
                     evidence.witness(), evidence.incarnation(), evidence.baseOffset(), evidence.offset(),
                     ReceiptWords.after(evidence.proven()), Span.of(receipt.proof().needed())));
-        }
-        field(lines, "settings", ReceiptWords.timing(receipt));
-        lines.add("  decisions, each with its journal entry and the start of its hash:");
-        for (Line line : receipt.decisions()) {
-            lines.add("    %6d  entry %-8d %s  %10s  %s".formatted(
-                    line.decision().sequence(), line.entry(), line.hash().substring(0, SHORT),
-                    ReceiptWords.after(line.after()), line.decision().event().summary()));
         }
         return lines;
     }
