@@ -89,6 +89,7 @@ public final class NodeServices implements NodeService {
         boolean beats = services.has(ServiceName.HEARTBEAT);
         boolean decides = config.isVoter() && services.has(ServiceName.QUORUM);
         context = ApplicationContext.builder()
+                .beanDefinitionsProvider(new NodeBeanDefinitions())
                 .singletons(config, folder, routes, services)
                 .properties(Map.of(
                         "micronaut.server.host", config.address(),
