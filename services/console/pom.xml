@@ -27,6 +27,16 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
+          <annotationProcessorPaths>
+            <path><groupId>io.micronaut</groupId><artifactId>micronaut-inject-java</artifactId></path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Templates become Java classes, which escape what they print. -->
         <groupId>gg.jte</groupId>
         <artifactId>jte-maven-plugin</artifactId>
