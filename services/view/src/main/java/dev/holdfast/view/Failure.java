@@ -38,4 +38,10 @@ public final class Failure extends RuntimeException {
     public static Failure noAnswer(String message) {
         return new Failure(ExitCode.NO_ANSWER, message, null);
     }
+
+    /** Keeps the thread interrupted. */
+    public static Failure interrupted() {
+        Thread.currentThread().interrupt();
+        return failed("interrupted");
+    }
 }

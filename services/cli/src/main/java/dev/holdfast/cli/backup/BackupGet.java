@@ -1,6 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.operations.restore.Chosen;
 import dev.holdfast.operations.restore.OneFile;
@@ -79,7 +80,7 @@ final class BackupGet extends BackupReading {
 
     private long fetch(Chosen backup, PathInBackup wanted, OneFile file)
             throws BackupException, IOException, InterruptedException {
-        try (BackupTargetProgress progress = new BackupTargetProgress(screen())) {
+        try (TransferProgress progress = new TransferProgress(screen())) {
             return file.write(part -> backup.archive().get(backup.contents(), wanted.text(), part, progress));
         }
     }

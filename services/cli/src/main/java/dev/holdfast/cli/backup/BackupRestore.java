@@ -2,20 +2,22 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.cli.guest.FirstStart;
-import dev.holdfast.cli.restore.LoggedCluster;
+import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.guest.FirstStart;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.restore.Chosen;
 import dev.holdfast.operations.restore.DisasterRestore;
 import dev.holdfast.operations.restore.DisasterRestores;
 import dev.holdfast.operations.restore.InPlace;
+import dev.holdfast.operations.restore.LoggedCluster;
 import dev.holdfast.operations.restore.OldClusterQuestion;
 import dev.holdfast.operations.restore.RestoreAsNewGuest;
 import dev.holdfast.operations.restore.RestoreSite;
@@ -173,7 +175,7 @@ final class BackupRestore extends BackupReading {
                     : reader.read().map(now -> now.state().guests().get(guest)).orElse(null);
             TargetNode here = TargetNode.find(data(), node == null && replace ? nodeWithData(present) : node);
             Operator operator = change.operator(access);
-            FirstStart start = new FirstStart(access, operator, config().reach(), here, screen());
+            FirstStart start = new FirstStart(new OperationContext(operator, this::access, data(), progress()), here);
             RestoreSite site = new RestoreSite(new LoggedCluster(reader, operator, start), config(), here, screen(), this::fetch);
             try (BackupTargetAccess at = open(guest)) {
                 if (as != null) {
@@ -243,7 +245,7 @@ final class BackupRestore extends BackupReading {
 
     private void fetch(Chosen backup, Path folder) throws BackupException, InterruptedException {
         screen().progress("Restoring " + backup.guest() + " into " + folder);
-        try (BackupTargetProgress progress = new BackupTargetProgress(screen())) {
+        try (TransferProgress progress = new TransferProgress(screen())) {
             backup.archive().restore(backup.contents(), folder, progress);
         }
         String[] devices = folder.toFile().list((_, name) -> name.endsWith(".zvol"));

@@ -3,6 +3,7 @@ package dev.holdfast.cli.backup;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.disk.Disk;
 import dev.holdfast.backup.disk.DiskReader;
+import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.operations.restore.Chosen;
 import dev.holdfast.operations.restore.PathInBackup;
@@ -62,7 +63,7 @@ final class DiskOptions {
             screen.progress("Fetching the whole disk image %s into %s. It is deleted afterwards."
                     .formatted(PathInBackup.shown(image), scratch));
             Path file = work.folder().resolve("fetched");
-            try (BackupTargetProgress progress = new BackupTargetProgress(screen)) {
+            try (TransferProgress progress = new TransferProgress(screen)) {
                 backup.archive().get(backup.contents(), image, file, progress);
             }
             DiskReader reader = Disk.open(

@@ -1,12 +1,8 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.cluster.config.Net;
-import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.operations.terminal.RunningMachine;
 import dev.holdfast.operations.terminal.ScreenRelay;
@@ -46,7 +42,9 @@ final class GuestConsole extends Verb {
                 showScreen(sockets);
             } else {
                 screen().progress("Serial console of " + guest + ". Press Enter if nothing shows; ctrl-] ends it.");
-                SerialLine.join(sockets.serial(), System.in, System.out);
+                try (Terminal terminal = Terminal.raw()) {
+                    SerialLine.join(sockets.serial(), System.in, System.out, terminal.isOne());
+                }
                 screen().progress("");
             }
             return ExitCode.OK;
@@ -66,29 +64,8 @@ final class GuestConsole extends Verb {
     }
 
     private MachineSockets sockets() {
-        Runner runner;
         try (ClusterAccess access = access()) {
-            runner = runner(KnownGuest.named(access, guest));
+            return RunningMachine.of(KnownGuest.named(access, guest), config(), new ClusterFolder(data()));
         }
-        return switch (config().reach()) {
-            case Net net -> MachineSockets.of(new ClusterFolder(data()).node(runner.node()).run(), guest);
-            case Addresses addresses -> RunningMachine.find(guest).orElseThrow(() -> Failure.badInput(
-                    guest + " runs on node " + runner.node() + ": run this command there (" + addresses.byNode().get(runner.node())
-                            + ")"));
-        };
-    }
-
-    private Runner runner(GuestState known) {
-        if (known.spec().machine() == null) {
-            throw Failure.badInput(guest + " is not a virtual machine. Its output is in logs/guest-" + guest
-                    + ".log in the folder of its node");
-        }
-        return switch (known.phase()) {
-            case GuestPhase.Starting starting -> starting.runner();
-            case GuestPhase.Running running -> running.runner();
-            case GuestPhase.Stopping stopping -> stopping.runner();
-            case GuestPhase.Idle _, GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _, GuestPhase.Errored _ ->
-                throw Failure.badInput(guest + " is not running. For the reason, run 'holdfast why " + guest + "'");
-        };
     }
 }

@@ -5,7 +5,6 @@ import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
 import java.time.Duration;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -60,8 +59,6 @@ final class GuestMaintenance extends Verb {
         OperatorCommand.Request request = position == Switch.ON
                 ? new OperatorCommand.BeginGuestMaintenance(guest, Objects.requireNonNullElse(duration, USUAL))
                 : new OperatorCommand.EndGuestMaintenance(guest);
-        try (ClusterAccess access = access()) {
-            return Change.show(screen(), change.operator(access).ask(request));
-        }
+        return ask(change, context -> context.operator().ask(request));
     }
 }

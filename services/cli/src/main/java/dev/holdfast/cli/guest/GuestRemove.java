@@ -1,9 +1,14 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.terminal.Confirmation;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.core.message.PlainText;
+import dev.holdfast.operations.guest.DataDeletion;
+import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,10 +54,28 @@ final class GuestRemove extends Verb {
         if (leaveRunning && deleteData) {
             throw Failure.badInput("give --leave-running or --delete-data, not both");
         }
-        try (ClusterAccess access = access()) {
-            return deleteData
-                    ? new DataDeletion(guest, access).run(yes, change, screen())
-                    : Change.show(screen(), change.operator(access).remove(guest, leaveRunning));
+        return deleteData
+                ? operate(change, context -> show(new DataDeletion(context, guest).run(this::confirm)))
+                : ask(change, context -> context.operator().remove(guest, leaveRunning));
+    }
+
+    private void confirm(String consequence) {
+        if (!yes) {
+            Confirmation.require(consequence, guest);
         }
+    }
+
+    private int show(DataDeletion.Result result) {
+        List<String> lines = new ArrayList<>();
+        if (!result.deletedOn().isEmpty()) {
+            lines.add("The data of " + guest + " is deleted on " + String.join(", ", result.deletedOn()) + ". Its backups stay.");
+        } else if (result.pendingOn().isEmpty()) {
+            lines.add("No node had data of " + guest + ".");
+        }
+        result.pendingOn().values().forEach(why -> lines.add(PlainText.line(why)));
+        screen().result(String.join("\n", lines), Change.fields(result.answer())
+                .and("deletedOn", result.deletedOn())
+                .and("pendingOn", List.copyOf(result.pendingOn().keySet())));
+        return result.failed() ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -2,13 +2,7 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.state.GuestState;
-import dev.holdfast.operations.guest.GuestAddresses;
-import dev.holdfast.operations.guest.SpecEdit;
-import dev.holdfast.operations.guest.SpecText;
-import dev.holdfast.operations.request.KnownGuest;
-import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.operations.guest.GuestDeclaration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,14 +38,9 @@ final class GuestSet extends Verb {
 
     @Override
     public Integer call() {
-        try (ClusterAccess access = access()) {
-            GuestState known = KnownGuest.named(access, guest);
-            // A guest that was stopped or started by command since it was declared stays so.
-            SpecEdit edit = new SpecEdit(known.spec().requested(known.requested()));
-            assignments.forEach(edit::set);
-            GuestSpec changed = SpecText.unmasked(edit.done(), known);
-            GuestSpec addressed = new GuestAddresses(config().reach(), List.of(known)).addressed(changed);
-            return new SpecChange(known, addressed, config(), data(), screen()).declare(access, change);
-        }
+        return operate(change, context -> {
+            GuestDeclaration.Result result = new GuestDeclaration(context).set(guest, assignments);
+            return Change.show(screen(), result.answer(), result.atNextStart());
+        });
     }
 }

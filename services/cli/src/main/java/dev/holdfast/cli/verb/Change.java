@@ -58,10 +58,7 @@ public final class Change {
 
     /** The same, with the fields that a running guest takes on only later. */
     public static int show(Screen screen, Operator.Answer answer, List<String> atNextStart) {
-        Fields fields = Fields.of("id", answer.id())
-                .and("target", answer.target())
-                .and("accepted", answer.accepted())
-                .and("answer", answer.text());
+        Fields fields = fields(answer);
         if (!atNextStart.isEmpty()) {
             fields.and("atNextStart", atNextStart);
         }
@@ -72,5 +69,12 @@ public final class Change {
             screen.progress("holdfast: refused: " + PlainText.line(answer.text()));
         }
         return answer.accepted() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    public static Fields fields(Operator.Answer answer) {
+        return Fields.of("id", answer.id())
+                .and("target", answer.target())
+                .and("accepted", answer.accepted())
+                .and("answer", answer.text());
     }
 }

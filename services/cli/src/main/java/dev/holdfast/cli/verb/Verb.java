@@ -1,13 +1,18 @@
 package dev.holdfast.cli.verb;
 
+import dev.holdfast.cli.terminal.ScreenListener;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.operations.OperationContext;
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.operations.request.Operator;
+import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.Failure;
@@ -17,6 +22,8 @@ import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -41,6 +48,11 @@ public abstract class Verb implements Callable<Integer> {
     /** The folder for a new cluster: never that of this machine's node, unless it is named. */
     protected final Path newData() {
         return root().data();
+    }
+
+    /** The folder that holds the nodes of this machine. */
+    protected final ClusterFolder nodesHere() {
+        return new ClusterFolder(isAnywhere() || NodeHere.find().isEmpty() ? data() : NodeHere.FOLDERS);
     }
 
     /** @throws Failure if another folder is named than the one in which the unit looks for nodes */
@@ -122,6 +134,33 @@ public abstract class Verb implements Callable<Integer> {
 
     protected final Screen screen() {
         return new Screen(spec.commandLine().getOut(), spec.commandLine().getErr(), root().format(), costs().fields());
+    }
+
+    protected final ProgressListener progress() {
+        return new ScreenListener(screen());
+    }
+
+    /** Runs a use case on the cluster, and returns its exit code. Shows the answer if the cluster refuses it. */
+    protected final int operate(Change change, ToIntFunction<OperationContext> useCase) {
+        return operate(access(), change, useCase);
+    }
+
+    /** The same over that access, which it closes. */
+    protected final int operate(ClusterAccess access, Change change, ToIntFunction<OperationContext> useCase) {
+        try (access) {
+            return useCase.applyAsInt(new OperationContext(change.operator(access), this::access, data(), progress()));
+        } catch (RequestRefused refused) {
+            return Change.show(screen(), refused.answer());
+        }
+    }
+
+    /** Asks one thing of the cluster, shows the answer and returns the exit code. */
+    protected final int ask(Change change, Function<OperationContext, Operator.Answer> useCase) {
+        return operate(change, context -> {
+            // Before the screen is made: that takes the cost which the use case has found.
+            Operator.Answer answer = useCase.apply(context);
+            return Change.show(screen(), answer);
+        });
     }
 
     /** Whatever takes a vote, a replica or room away asks this first. Its result then has the cost as fields. */

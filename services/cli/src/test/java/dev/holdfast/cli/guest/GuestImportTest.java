@@ -1,11 +1,8 @@
 package dev.holdfast.cli.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cli.Holdfast;
-import dev.holdfast.core.guest.GuestLimit;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
@@ -15,9 +12,6 @@ import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,13 +101,5 @@ class GuestImportTest {
 
         assertThat(run("--check", "--name", "shop")).isEqualTo(ExitCode.OK);
         assertThat(said).contains("warning: shop has 7.0 GiB of data", "over 6.0 GiB gets no replicas", "--dataset");
-    }
-
-    @Test
-    void anImportKeepsToTheLimitOfGuests() {
-        Map<String, GuestState> full = new HashMap<>();
-        IntStream.range(0, GuestLimit.MOST).forEach(number -> full.put("guest-" + number, null));
-
-        assertThatThrownBy(() -> new FirstStart(null, null, null, null, null).isDeclared("shop", full)).hasMessageContaining("the limit is 200");
     }
 }

@@ -45,11 +45,7 @@ public final class Stage {
      * @throws Failure if it is refused
      */
     public void ask(OperatorCommand.Request request) {
-        Operator.Answer answer = operator.ask(request);
-        if (!answer.accepted()) {
-            throw Failure.failed("refused: " + answer.text());
-        }
-        say(answer.text());
+        say(operator.ask(request).orFailed().text());
     }
 
     /** Asks for what is as well if it is refused. */

@@ -1,6 +1,7 @@
 package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
@@ -9,11 +10,9 @@ import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Screen;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,17 +34,14 @@ public final class FailoverWarning {
     private FailoverWarning() {}
 
     /** Declares the guest, and warns of what that has changed. */
-    public static Operator.Answer around(
-            ClusterAccess access, Screen screen, GuestSpec spec, Supplier<Operator.Answer> declare) {
-        StateReader reader = new StateReader(access);
-        Supplier<ClusterState> state =
-                () -> reader.read().map(PresentState::state).orElse(ClusterState.EMPTY);
-        ClusterState before = state.get();
-        Operator.Answer answer = declare.get();
-        Consumer<String> warn = sentence -> screen.progress("warning: " + PlainText.line(sentence));
+    static Operator.Answer declare(OperationContext context, GuestSpec spec, EarlierData earlier) {
+        StateReader reader = new StateReader(context.access());
+        ClusterState before = reader.stateOrEmpty();
+        Operator.Answer answer = context.operator().declare(spec, earlier);
+        Consumer<String> warn = sentence -> context.say("warning: " + PlainText.line(sentence));
         try {
             if (answer.accepted()) {
-                of(before, checked(before, spec, state), spec.name()).forEach(warn);
+                of(before, checked(before, spec, reader::stateOrEmpty), spec.name()).forEach(warn);
             }
         } catch (Failure unread) {
             warn.accept("cannot tell whether each guest can still fail over: " + unread.getMessage());

@@ -2,10 +2,10 @@ package dev.holdfast.operations.imports;
 
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
-import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.io.StringReader;
@@ -31,16 +31,16 @@ final class Delivery {
     private final TargetNode node;
     private final String guest;
     private final List<Part> parts;
-    private final Screen screen;
+    private final ProgressListener listener;
     private final StagedVolume staged;
     /** Which source each part came from: another one of the same name is not taken for it. */
     private final Path record;
 
-    Delivery(TargetNode node, String guest, List<Part> parts, Screen screen) {
+    Delivery(TargetNode node, String guest, List<Part> parts, ProgressListener listener) {
         this.node = node;
         this.guest = guest;
         this.parts = parts;
-        this.screen = screen;
+        this.listener = listener;
         this.staged = node.staged(guest);
         this.record = StagedVolume.place(node.volumes()).resolve(guest + ".sources");
     }
@@ -134,7 +134,7 @@ final class Delivery {
     private void bring(Part part, Path folder) throws IOException {
         String before = part.identity();
         Path writing = folder.resolve(part.target() + BEING_WRITTEN);
-        CopyProgress progress = new CopyProgress(screen, part.target(), part.bytes());
+        ProgressListener.Copy progress = listener.copy(part.target(), part.bytes());
         part.bring(writing, progress);
         if (!part.identity().equals(before)) {
             FileTree.delete(writing);

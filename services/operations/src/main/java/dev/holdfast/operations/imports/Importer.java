@@ -1,5 +1,6 @@
 package dev.holdfast.operations.imports;
 
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.imports.format.DiskFiles;
 import dev.holdfast.operations.imports.format.DiskImage;
 import dev.holdfast.operations.imports.format.ForeignMachine;
@@ -10,7 +11,6 @@ import dev.holdfast.operations.imports.format.OvfFile;
 import dev.holdfast.operations.imports.format.ProxmoxFile;
 import dev.holdfast.operations.imports.format.Xml;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Screen;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,14 +30,14 @@ public final class Importer {
 
     private final Path source;
     private final Wishes wishes;
-    private final Screen screen;
+    private final ProgressListener listener;
     /** What has to be read whole before anything of it is trusted. */
     private Runnable proof = () -> { };
 
-    public Importer(Path source, Wishes wishes, Screen screen) {
+    public Importer(Path source, Wishes wishes, ProgressListener listener) {
         this.source = source;
         this.wishes = wishes;
-        this.screen = screen;
+        this.listener = listener;
     }
 
     /**
@@ -91,7 +91,7 @@ public final class Importer {
         OvaFile archive = new OvaFile(source);
         proof = () -> {
             if (archive.hashed() > 0) {
-                CopyProgress progress = new CopyProgress(screen, "hashes of " + source.getFileName(), archive.hashed());
+                ProgressListener.Copy progress = listener.copy("hashes of " + source.getFileName(), archive.hashed());
                 archive.checkHashes(progress);
                 progress.end();
             }
@@ -142,6 +142,6 @@ public final class Importer {
     }
 
     private Delivery delivery(Draft draft, TargetNode node) {
-        return new Delivery(node, draft.guest(), List.copyOf(draft.parts()), screen);
+        return new Delivery(node, draft.guest(), List.copyOf(draft.parts()), listener);
     }
 }

@@ -45,11 +45,7 @@ public final class Drain {
             progress.accept(node + " is not live, so its guests cannot be moved by a switchover");
             return;
         }
-        Operator.Answer answer = operator.ask(leaving);
-        if (!answer.accepted()) {
-            throw Failure.failed("refused: " + answer.text());
-        }
-        progress.accept(answer.text());
+        progress.accept(operator.ask(leaving).orFailed().text());
         Duration within = moving.plus(longestStop(node));
         if (!Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS)) {
             throw Failure.failed("guests still on " + node + " after " + within.toSeconds() + " s: "
@@ -73,9 +69,7 @@ public final class Drain {
     }
 
     private ClusterState state() {
-        return new StateReader(access).read()
-                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"))
-                .state();
+        return new StateReader(access).state();
     }
 
     private static String reason(GuestState guest) {

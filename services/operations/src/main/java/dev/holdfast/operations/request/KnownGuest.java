@@ -1,10 +1,8 @@
 package dev.holdfast.operations.request;
 
-import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.util.Map;
 
@@ -19,12 +17,7 @@ public final class KnownGuest {
      * @throws Failure naming the guests there are
      */
     public static GuestState named(ClusterAccess access, String name) {
-        Map<String, GuestState> guests = new StateReader(access)
-                .read()
-                .map(PresentState::state)
-                .map(ClusterState::guests)
-                .orElse(Map.of());
-        return named(guests, name);
+        return named(new StateReader(access).stateOrEmpty().guests(), name);
     }
 
     /** As above, of the guests there are. */

@@ -29,7 +29,7 @@ import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import dev.holdfast.view.read.Timeline;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -46,28 +46,24 @@ import org.apache.kafka.common.errors.AuthorizationException;
 /**
  * Asks the cluster in a person's name and waits for the answer on the log. Every request is a record with who, why and
  * when.
+ *
+ * @param patience how long to wait for an answer; a failover of the log may be under way
  */
-public final class Operator {
+public record Operator(ClusterAccess access, String who, String why, Duration patience) {
 
     private static final Duration POLL = Duration.ofMillis(200);
     /** Records in which the answer to a repeated command is looked for. */
     private static final long RECENT = 2_000;
 
-    private final ClusterAccess access;
-    private final String who;
-    private final String why;
-    private final Duration patience;
-    private final InstantSource clock;
+    /** Whether the schemas in force carry all of the request. Those of an older release may not. */
+    public boolean canAsk(OperatorCommand.Request request) {
+        return access.codecs().of(TopicCatalogue.OPERATOR_COMMANDS)
+                .carriesAllOf(new OperatorCommand("", "", "", Instant.EPOCH, request));
+    }
 
-    /**
-     * @param patience how long to wait for an answer; a failover of the log may be under way
-     */
-    public Operator(ClusterAccess access, String who, String why, Duration patience) {
-        this.access = access;
-        this.who = who;
-        this.why = why;
-        this.patience = patience;
-        this.clock = InstantSource.system();
+    /** Whether the schemas in force carry all of the settings. */
+    public boolean canSet(ClusterSettings next) {
+        return access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next);
     }
 
     /**
@@ -97,7 +93,7 @@ public final class Operator {
         try (Timeline events = Timeline.fromNow(access)) {
             Position written = write(record(
                     TopicCatalogue.OPERATOR_COMMANDS, request.target(),
-                    new OperatorCommand(id, who, why, clock.instant(), request, seen)));
+                    new OperatorCommand(id, who, why, Instant.now(), request, seen)));
             return await(events, written, event -> toCommand(id, event));
         }
     }
@@ -111,7 +107,7 @@ public final class Operator {
      */
     public Answer ask(String id, OperatorCommand.Request request, Seen seen) {
         OperatorCommand command = asCarried(
-                new OperatorCommand(id, who, why, clock.instant().truncatedTo(ChronoUnit.MILLIS), request, seen),
+                new OperatorCommand(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), request, seen),
                 access.codecs());
         try (Timeline events = Timeline.fromLast(access, RECENT)) {
             return answerAmong(events.readToEnd(), id).orElseGet(() -> {
@@ -188,7 +184,7 @@ public final class Operator {
     public Answer declare(GuestSpec spec, EarlierData earlier) {
         String id = UUID.randomUUID().toString();
         GuestSpecChange declared =
-                new GuestSpecChange(id, who, why, clock.instant().truncatedTo(ChronoUnit.MILLIS), spec, earlier);
+                new GuestSpecChange(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier);
         try (Timeline events = Timeline.fromNow(access)) {
             boolean isPlain = isCarried(new GuestSpecChange(id, who, why, declared.at(), spec));
             if (isPlain && !isCarried(declared)) {
@@ -237,7 +233,7 @@ public final class Operator {
     private ProducerRecord<byte[], byte[]> command(String id, OperatorCommand.Request request) {
         return record(
                 TopicCatalogue.OPERATOR_COMMANDS, request.target(),
-                new OperatorCommand(id, who, why, clock.instant(), request));
+                new OperatorCommand(id, who, why, Instant.now(), request));
     }
 
     private ProducerRecord<byte[], byte[]> record(Topic topic, String key, Record body) {
@@ -327,5 +323,26 @@ public final class Operator {
      * @param target guest or node it was about, or {@code cluster}
      * @param text what will happen, or why not
      */
-    public record Answer(String id, String target, boolean accepted, String text) {}
+    public record Answer(String id, String target, boolean accepted, String text) {
+
+        /** @throws RequestRefused unless it is accepted */
+        public Answer orRefused() {
+            if (!accepted) {
+                throw new RequestRefused(this);
+            }
+            return this;
+        }
+
+        /** For a step whose answer is not the result. @throws Failure unless it is accepted */
+        public Answer orFailed() {
+            if (!accepted) {
+                throw Failure.failed("refused: " + text);
+            }
+            return this;
+        }
+
+        public Answer withText(String other) {
+            return new Answer(id, target, accepted, other);
+        }
+    }
 }

@@ -1,6 +1,14 @@
 package dev.holdfast.operations.terminal;
 
+import dev.holdfast.cluster.config.Addresses;
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.config.Net;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,5 +49,30 @@ public final class RunningMachine {
             // Between the list and this.
         }
         return Optional.empty();
+    }
+
+    /** @throws Failure if the guest is no virtual machine, or does not run on this machine */
+    public static MachineSockets of(GuestState guest, ClusterConfig config, ClusterFolder folder) {
+        String node = runner(guest).node();
+        return switch (config.reach()) {
+            case Net net -> MachineSockets.of(folder.node(node).run(), guest.name());
+            case Addresses addresses -> find(guest.name()).orElseThrow(() -> Failure.badInput(
+                    guest.name() + " runs on node " + node + ": run this command there (" + addresses.byNode().get(node) + ")"));
+        };
+    }
+
+    private static Runner runner(GuestState known) {
+        String guest = known.name();
+        if (known.spec().machine() == null) {
+            throw Failure.badInput(guest + " is not a virtual machine. Its output is in logs/guest-" + guest
+                    + ".log in the folder of its node");
+        }
+        return switch (known.phase()) {
+            case GuestPhase.Starting starting -> starting.runner();
+            case GuestPhase.Running running -> running.runner();
+            case GuestPhase.Stopping stopping -> stopping.runner();
+            case GuestPhase.Idle _, GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Handing _, GuestPhase.Errored _ ->
+                throw Failure.badInput(guest + " is not running. For the reason, run 'holdfast why " + guest + "'");
+        };
     }
 }

@@ -27,7 +27,12 @@ public final class SerialLine {
      * @throws IOException if the machine is not there
      */
     public static void join(Path socket, InputStream keys, OutputStream screen) throws IOException {
-        try (SocketChannel line = SocketChannel.open(StandardProtocolFamily.UNIX); Terminal terminal = Terminal.raw()) {
+        join(socket, keys, screen, false);
+    }
+
+    /** @param isTyped whether a person presses the keys, who has seen all that they want when they leave */
+    public static void join(Path socket, InputStream keys, OutputStream screen, boolean isTyped) throws IOException {
+        try (SocketChannel line = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             line.connect(UnixDomainSocketAddress.of(socket));
             Thread reading = Thread.ofPlatform().daemon().name("serial-line").start(() -> {
                 try {
@@ -39,7 +44,7 @@ public final class SerialLine {
             Thread typing = Thread.ofPlatform().daemon().name("keys").start(() -> {
                 try {
                     type(keys, line);
-                    reading.join(terminal.isOne() ? 1 : LAST_WORDS_MILLIS);
+                    reading.join(isTyped ? 1 : LAST_WORDS_MILLIS);
                 } catch (IOException | InterruptedException ended) {
                     // The other thread has seen it, too.
                 }

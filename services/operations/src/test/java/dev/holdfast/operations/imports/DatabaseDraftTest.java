@@ -7,11 +7,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.OutputFormat;
-import dev.holdfast.view.output.Screen;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -47,9 +43,8 @@ class DatabaseDraftTest {
     void aStoppedPostgresqlBecomesAGuestWithItsOwnersAndModes() throws IOException {
         Draft draft = DatabaseDraft.of(data, NONE);
         TargetNode node = new TargetNode("a", folder.resolve("volumes"), Optional.empty());
-        Screen screen = new Screen(new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), OutputFormat.TEXT);
 
-        new Importer(data, NONE, screen).bring(draft, node, false);
+        new Importer(data, NONE, _ -> { }).bring(draft, node, false);
 
         Path copy = StagedPlace.of(node, "postgresql").resolve("data");
         assertThat(copy.resolve("global/pg_control")).hasContent("control");

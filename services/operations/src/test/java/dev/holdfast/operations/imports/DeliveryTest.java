@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.staging.StagedVolume.Stage;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.OutputFormat;
-import dev.holdfast.view.output.Screen;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An import that is cut, repeated, or has no room. */
 class DeliveryTest {
 
-    private final StringWriter said = new StringWriter();
     private final List<String> brought = new ArrayList<>();
 
     @TempDir
@@ -70,8 +65,7 @@ class DeliveryTest {
     }
 
     private Delivery delivery(Part... parts) {
-        Screen screen = new Screen(new PrintWriter(said, true), new PrintWriter(said, true), OutputFormat.TEXT);
-        return new Delivery(node, "shop", List.of(parts), screen);
+        return new Delivery(node, "shop", List.of(parts), _ -> { });
     }
 
     @Test
@@ -132,11 +126,5 @@ class DeliveryTest {
         assertThatThrownBy(() -> run(false, new Text("system.raw", "one", Long.MAX_VALUE / 2, brought)))
                 .isInstanceOf(Failure.class).hasMessageContaining("are free in");
         assertThat(brought).isEmpty();
-    }
-
-    @Test
-    void progressTellsWhatIsLeft() {
-        assertThat(CopyProgress.text("system.raw", 25L << 30, 100L << 30, java.time.Duration.ofMinutes(10)))
-                .isEqualTo("system.raw: 25 %, 25 GiB of 100 GiB, 30 m left");
     }
 }

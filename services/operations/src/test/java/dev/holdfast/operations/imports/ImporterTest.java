@@ -6,15 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.imports.format.ImageFormat;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.OutputFormat;
-import dev.holdfast.view.output.Screen;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ImporterTest {
 
     private static final Wishes NONE = new Wishes(null, null, Map.of(), null, Map.of(), null, 0, false);
-    private static final Screen SILENT =
-            new Screen(new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), OutputFormat.TEXT);
+    private static final ProgressListener SILENT = _ -> { };
 
     @TempDir
     private Path folder;

@@ -14,9 +14,11 @@ import java.util.Optional;
 public final class SettingsReader {
 
     private final ClusterAccess access;
+    private final StateReader states;
 
     public SettingsReader(ClusterAccess access) {
         this.access = access;
+        this.states = new StateReader(access);
     }
 
     /** @throws Failure if there are none yet */
@@ -30,7 +32,7 @@ public final class SettingsReader {
      * @throws Failure if there are none yet
      */
     public ClusterState state() {
-        return new StateReader(access).read()
+        return states.read()
                 .map(PresentState::state)
                 .filter(state -> state.settings() != null)
                 .orElseThrow(() -> Failure.noAnswer("the cluster is still starting and has no settings yet. Try again in a few seconds"));

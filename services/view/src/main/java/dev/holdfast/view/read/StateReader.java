@@ -6,6 +6,7 @@ import dev.holdfast.encoding.StateKey;
 import dev.holdfast.encoding.journal.JournalHead;
 import dev.holdfast.encoding.journal.StateEntities;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.Failure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +32,24 @@ public final class StateReader {
     public synchronized Optional<PresentState> read() {
         readOn();
         return assemble(entities).map(state -> new PresentState(state, publishedAt));
+    }
+
+    /** @throws Failure if nothing has been decided yet */
+    public ClusterState state() {
+        return read().orElseThrow(StateReader::undecided).state();
+    }
+
+    /** @throws Failure if there are no settings yet */
+    public ClusterState stateWithSettings() {
+        return read().map(PresentState::state).filter(state -> state.settings() != null).orElseThrow(StateReader::undecided);
+    }
+
+    public ClusterState stateOrEmpty() {
+        return read().map(PresentState::state).orElse(ClusterState.EMPTY);
+    }
+
+    private static Failure undecided() {
+        return Failure.noAnswer("the cluster has made no decision yet. Try again in a moment");
     }
 
     /** Where the journal stood when the state was last published; empty if nothing has been decided yet. */

@@ -1,22 +1,17 @@
-package dev.holdfast.cli.guest;
+package dev.holdfast.operations.guest;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.operations.guest.FailoverWarning;
-import dev.holdfast.operations.guest.NextStart;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Screen;
-import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,25 +27,21 @@ import java.util.stream.Stream;
  *
  * @param known the guest as it is
  * @param changed its new specification
- * @param config of the cluster
- * @param data the cluster's folder on this host
- * @param screen gets the answer
  */
-record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Path data, Screen screen) {
+record SpecChange(OperationContext context, GuestState known, GuestSpec changed) {
 
     private static final Duration LOOK = Duration.ofMillis(500);
 
-    /** Returns the exit code. */
-    int declare(ClusterAccess access, Change change) {
-        requireStorage(known.spec(), changed, config.dataset().isPresent() ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
+    GuestDeclaration.Result declare() {
+        boolean isOnZfs = context.config().dataset().isPresent();
+        requireStorage(known.spec(), changed, isOnZfs ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
         resized().forEach(this::requireNotSmaller);
-        Operator.Answer answer = FailoverWarning.around(
-                access, screen, changed, () -> change.operator(access).declare(changed));
+        Operator.Answer answer = FailoverWarning.declare(context, changed, null);
         if (answer.accepted()) {
             warnOfAccount();
-            resized().forEach(disk -> screen.progress(growth(disk, new StateReader(access), change.timeout())));
+            resized().forEach(disk -> context.say(growth(disk, new StateReader(context.access()), context.patience())));
         }
-        return Change.show(screen, answer, NextStart.of(known, changed));
+        return new GuestDeclaration.Result(answer, NextStart.of(known, changed));
     }
 
     static void requireStorage(GuestSpec before, GuestSpec changed, VolumeKind kept) {
@@ -102,7 +93,7 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
         try {
             boolean hasRun = known.lastWriter() != null;
             TargetNode node = TargetNode.find(
-                    data,
+                    context.data(),
                     hasRun
                             ? known.lastWriter().node()
                             : known.spec().nodes().allowed().stream()
@@ -142,7 +133,7 @@ record SpecChange(GuestState known, GuestSpec changed, ClusterConfig config, Pat
                 && changed.machine() == null
                 && changed.runAs() != null
                 && !changed.runAs().equals(known.spec().runAs())) {
-            screen.progress(
+            context.say(
                     "warning: the guest's files keep their owner. Stop the guest, and on node %s run: chown -R %s%s volumes/%s/live"
                             .formatted(
                                     known.lastWriter().node(),

@@ -1,6 +1,5 @@
-package dev.holdfast.cli.guest;
+package dev.holdfast.operations.guest;
 
-import dev.holdfast.cluster.config.Reach;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.GuestSpec;
@@ -8,15 +7,10 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.operations.guest.GuestAddresses;
-import dev.holdfast.operations.guest.SpecEdit;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.local.Waiting;
-import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Screen;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.List;
@@ -32,20 +26,14 @@ public final class FirstStart {
     private static final Duration START_WITHIN = Duration.ofMinutes(5);
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    private final ClusterAccess access;
-    private final Operator operator;
-    private final Reach reach;
+    private final OperationContext context;
     private final TargetNode node;
-    private final Screen screen;
 
     private String toldReason;
 
-    public FirstStart(ClusterAccess access, Operator operator, Reach reach, TargetNode node, Screen screen) {
-        this.access = access;
-        this.operator = operator;
-        this.reach = reach;
+    public FirstStart(OperationContext context, TargetNode node) {
+        this.context = context;
         this.node = node;
-        this.screen = screen;
     }
 
     /**
@@ -53,9 +41,8 @@ public final class FirstStart {
      *
      * @throws Failure if there is another guest of that name, no room for one more, or its node is off
      */
-    boolean isDeclared(String guest) {
-        ClusterState state = new StateReader(access).read().map(PresentState::state)
-                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"));
+    public boolean isDeclared(String guest) {
+        ClusterState state = states().state();
         if (!state.node(node.name()).isLive()) {
             throw Failure.failed("the guest must start on node %s, which is not running. Start it, or choose another with --node"
                     .formatted(node.name()));
@@ -76,7 +63,7 @@ public final class FirstStart {
     boolean isDeclared(String guest, Map<String, GuestState> guests) {
         GuestState known = guests.get(guest);
         if (known == null) {
-            GuestAdd.requireRoom(guests.size());
+            GuestDeclaration.requireRoom(guests.size());
         }
         if (known != null && !isTied(known.spec())) {
             throw Failure.failed("guest " + guest + " already exists. Choose another name with --name");
@@ -96,10 +83,10 @@ public final class FirstStart {
      * @throws Failure if it does not start; it stays declared, and says how to go on
      */
     public String run(GuestSpec wanted) {
-        ClusterState state = GuestAdd.state(access);
+        ClusterState state = states().stateOrEmpty();
         requireFound(state, wanted.name(), wanted.storageName());
         Map<String, GuestState> guests = state.guests();
-        GuestSpec addressed = new GuestAddresses(reach, guests.values()).addressed(wanted);
+        GuestSpec addressed = new GuestAddresses(context.config().reach(), guests.values()).addressed(wanted);
         declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
         if (wanted.requestedState() != RequestedState.STARTED) {
             return "%s is added, but its file says not to start it. After it has run on %s, allow other nodes with: %s"
@@ -112,15 +99,12 @@ public final class FirstStart {
     }
 
     private void declare(GuestSpec spec) {
-        Operator.Answer answer = operator.declare(spec);
-        if (!answer.accepted()) {
-            throw Failure.failed("refused: " + answer.text());
-        }
+        context.operator().declare(spec).orFailed();
     }
 
     private void awaitStarted(String guest) {
-        screen.progress(guest + " starts on " + node.name());
-        boolean started = Waiting.until(() -> hasStarted(guests().get(guest)), START_WITHIN, LOOK);
+        context.say(guest + " starts on " + node.name());
+        boolean started = Waiting.until(() -> hasStarted(states().stateOrEmpty().guests().get(guest)), START_WITHIN, LOOK);
         if (!started) {
             throw Failure.failed("%s has not started within %d minutes. Until it does, only node %s may run it. See './holdfast status'."
                     .formatted(guest, START_WITHIN.toMinutes(), node.name()) + " Run the same command again, or once it runs: "
@@ -138,7 +122,7 @@ public final class FirstStart {
         }
         String reason = guest.waiting() == null ? null : PlainReason.of(guest.waiting().reason()) + " " + guest.waiting().refused();
         if (reason != null && !Objects.equals(reason, toldReason)) {
-            screen.progress(guest.name() + " is waiting: " + reason);
+            context.say(guest.name() + " is waiting: " + reason);
             toldReason = reason;
         }
         return guest.lastWriter() != null && guest.lastWriter().confirmed();
@@ -148,7 +132,7 @@ public final class FirstStart {
         return "./holdfast guest set " + guest + " nodes.allowed=";
     }
 
-    private Map<String, GuestState> guests() {
-        return new StateReader(access).read().map(present -> present.state().guests()).orElse(Map.of());
+    private StateReader states() {
+        return new StateReader(context.access());
     }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.backup;
+package dev.holdfast.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class BackupTargetProgressTest {
+class TransferProgressTest {
 
     private final StringWriter shown = new StringWriter();
     private final AtomicLong nanos = new AtomicLong();
 
     @Test
     void aLogGetsALineForEachStepAndEveryTenSeconds() {
-        Progress progress = new BackupTargetProgress(new PrintWriter(shown), false, nanos::get);
+        Progress progress = new TransferProgress(new PrintWriter(shown), false, nanos::get);
 
         progress.at("restoring", 0, 2048);
         progress.at("restoring", 512, 2048);
@@ -31,7 +31,7 @@ class BackupTargetProgressTest {
 
     @Test
     void aTerminalIsLeftWithAnEmptyLine() {
-        try (BackupTargetProgress progress = new BackupTargetProgress(new PrintWriter(shown), true, nanos::get)) {
+        try (TransferProgress progress = new TransferProgress(new PrintWriter(shown), true, nanos::get)) {
             progress.at("restoring", 512, 0);
         }
 

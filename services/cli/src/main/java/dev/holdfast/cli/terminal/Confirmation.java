@@ -1,15 +1,15 @@
-package dev.holdfast.cli.guest;
+package dev.holdfast.cli.terminal;
 
 import dev.holdfast.view.Failure;
 import java.io.Console;
 
 /** Asks before something is done that a person has to mean. */
-final class Confirmation {
+public final class Confirmation {
 
     private Confirmation() {}
 
     /** Returns only if the person types that word. Without a terminal it names the flag. */
-    static void require(String consequence, String word) {
+    public static void require(String consequence, String word) {
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw Failure.badInput(consequence + " To go on, add --yes. Nothing was done");

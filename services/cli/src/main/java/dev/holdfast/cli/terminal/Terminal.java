@@ -1,10 +1,10 @@
-package dev.holdfast.operations.terminal;
+package dev.holdfast.cli.terminal;
 
 import dev.holdfast.host.process.Command;
 import java.io.File;
 
 /** The terminal that a person sits at, with every key handed on as it is pressed. Without one, nothing is changed. */
-final class Terminal implements AutoCloseable {
+public final class Terminal implements AutoCloseable {
 
     private static final File TTY = new File("/dev/tty");
 
@@ -14,7 +14,7 @@ final class Terminal implements AutoCloseable {
         this.before = before;
     }
 
-    static Terminal raw() {
+    public static Terminal raw() {
         String before = System.console() != null && System.console().isTerminal() ? stty("-g") : "";
         if (!before.isEmpty()) {
             stty("raw", "-echo");
@@ -22,7 +22,7 @@ final class Terminal implements AutoCloseable {
         return new Terminal(before);
     }
 
-    boolean isOne() {
+    public boolean isOne() {
         return !before.isEmpty();
     }
 

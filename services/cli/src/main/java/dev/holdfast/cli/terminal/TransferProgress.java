@@ -1,6 +1,6 @@
-package dev.holdfast.cli.backup;
+package dev.holdfast.cli.terminal;
 
-import dev.holdfast.backup.Progress;
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;
 import java.io.PrintWriter;
@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /** Shows progress on stderr: on a terminal in one line that is rewritten, else in a new line for each step and every ten seconds. */
-public final class BackupTargetProgress implements Progress, AutoCloseable {
+public final class TransferProgress implements ProgressListener.Transfer {
 
     private static final Duration ON_A_TERMINAL = Duration.ofMillis(200);
     private static final Duration IN_A_LOG = Duration.ofSeconds(10);
@@ -20,11 +20,11 @@ public final class BackupTargetProgress implements Progress, AutoCloseable {
     private String shownStep;
     private long shownAtNanos;
 
-    public BackupTargetProgress(Screen screen) {
+    public TransferProgress(Screen screen) {
         this(screen.err(), System.console() != null && System.console().isTerminal(), System::nanoTime);
     }
 
-    BackupTargetProgress(PrintWriter err, boolean isTerminal, LongSupplier nanos) {
+    TransferProgress(PrintWriter err, boolean isTerminal, LongSupplier nanos) {
         this.err = err;
         this.isTerminal = isTerminal;
         this.nanos = nanos;

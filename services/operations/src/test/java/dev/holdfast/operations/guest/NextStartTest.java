@@ -1,4 +1,4 @@
-package dev.holdfast.cli.guest;
+package dev.holdfast.operations.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +10,6 @@ import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.operations.guest.NextStart;
-import dev.holdfast.operations.guest.SpecEdit;
-import dev.holdfast.operations.guest.SpecText;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.view.Failure;
 import java.lang.reflect.ParameterizedType;

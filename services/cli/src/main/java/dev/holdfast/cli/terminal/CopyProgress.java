@@ -1,13 +1,13 @@
-package dev.holdfast.operations.imports;
+package dev.holdfast.cli.terminal;
 
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
-import java.util.function.LongConsumer;
 
 /** How far a copy is, and how long it still takes: on a terminal a line that changes, elsewhere one now and then. */
-final class CopyProgress implements LongConsumer {
+final class CopyProgress implements ProgressListener.Copy {
 
     private static final long TERMINAL_EVERY_NANOS = 200_000_000L;
     private static final long ELSEWHERE_EVERY_NANOS = 10_000_000_000L;
@@ -44,8 +44,8 @@ final class CopyProgress implements LongConsumer {
         }
     }
 
-    /** All is written, and on the disk. */
-    void end() {
+    @Override
+    public void end() {
         String line = "%s: %s in %s".formatted(what, Size.of(total), Span.of(Duration.ofNanos(System.nanoTime() - begun)));
         boolean overwrites = terminal && shown != begun;
         screen.err().print(overwrites ? "\r" : "");

@@ -1,0 +1,132 @@
+package dev.holdfast.operations.guest;
+
+import dev.holdfast.core.decide.StorageNames;
+import dev.holdfast.core.decide.placement.GuestLinks;
+import dev.holdfast.core.guest.GuestLimit;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.OperationContext;
+import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.operations.request.KnownGuest;
+import dev.holdfast.operations.request.Operator;
+import dev.holdfast.storage.staging.StagedVolume;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.StateReader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds a guest, or changes its specification. */
+public record GuestDeclaration(OperationContext context) {
+
+    /**
+     * What the cluster says to the specification.
+     *
+     * @param atNextStart the fields that a running guest takes on only later
+     */
+    public record Result(Operator.Answer answer, List<String> atNextStart) {}
+
+    /**
+     * Declares a guest. It continues with the data of a removed guest of that name.
+     *
+     * @param replace whether it may replace the specification of a guest that exists
+     * @param fresh start with an empty volume, even if a removed guest left data
+     */
+    public Result add(GuestSpec spec, boolean replace, boolean fresh) {
+        ClusterState state = new StateReader(context.access()).stateOrEmpty();
+        GuestState known = state.guests().get(spec.name());
+        if (known == null) {
+            requireRoom(state.guests().size());
+        } else if (!replace) {
+            throw Failure.failed("guest " + spec.name()
+                    + " already exists. Change it with 'guest set', or add --replace to use this file");
+        }
+        GuestSpec addressed = new GuestAddresses(context.config().reach(), state.guests().values())
+                .addressed(SpecText.unmasked(spec, known));
+        warnOfNetwork(addressed, state);
+        return known == null
+                ? new Result(addNew(addressed, state, fresh), List.of())
+                : new SpecChange(context, known, addressed).declare();
+    }
+
+    /** @param assignments each as {@code probe.timeout=2s}; an empty value restores the default */
+    public Result set(String guest, List<String> assignments) {
+        GuestState known = KnownGuest.named(context.access(), guest);
+        // A guest that was stopped or started by command since it was declared stays so.
+        SpecEdit edit = new SpecEdit(known.spec().requested(known.requested()));
+        assignments.forEach(edit::set);
+        GuestSpec changed = SpecText.unmasked(edit.done(), known);
+        GuestSpec addressed = new GuestAddresses(context.config().reach(), List.of(known)).addressed(changed);
+        return new SpecChange(context, known, addressed).declare();
+    }
+
+    private Operator.Answer addNew(GuestSpec spec, ClusterState state, boolean fresh) {
+        boolean isImported = isImported(spec);
+        if (isImported) {
+            FirstStart.requireFound(state, spec.name(), spec.storageName());
+        }
+        boolean isOther =
+                spec.storedAs() != null && !StorageNames.of(state, spec.name()).equals(Optional.of(spec.storedAs()));
+        Optional<EarlierData> left = fresh || isImported || isOther
+                ? Optional.empty()
+                : LeftData.of(spec.name(), state, context.access(), context::journal);
+        String first = spec.nodes().allowed().stream().findFirst().orElse(null);
+        sayLimits(spec, left.map(EarlierData::node).orElse(first), fresh);
+        Operator.Answer answer = FailoverWarning.declare(context, spec, left.orElse(null));
+        if (left.isEmpty() || !answer.accepted()) {
+            return answer;
+        }
+        return answer.withText(answer.text()
+                + "; it continues with the data of the removed guest of that name. The newest data is on "
+                + left.get().newestOn().orElse(left.get().node())
+                + ". If you deleted that data on purpose, remove the guest and add it with --fresh");
+    }
+
+    /** @param node where its data is, if it has any; null for any node of this host */
+    private void sayLimits(GuestSpec spec, String node, boolean fresh) {
+        Optional<TargetNode> here = here(node);
+        VolumeLimits limits = here.map(VolumeLimits::of).orElseGet(() -> new VolumeLimits(context.config().dataset().isEmpty(), false));
+        long bytes = fresh || !limits.directories() ? 0 : here.map(found -> found.dataOf(spec.name())).orElse(0L);
+        limits.warning(spec, bytes).ifPresentOrElse(
+                warning -> context.say("warning: " + warning),
+                () -> limits.note(spec).ifPresent(note -> context.progress().hint("note: " + note)));
+    }
+
+    private void warnOfNetwork(GuestSpec spec, ClusterState state) {
+        if (spec.network() != null) {
+            state.nodes().values().stream()
+                    .filter(node -> node.isLive() && spec.allows(node.name()))
+                    .flatMap(node -> Optional.ofNullable(GuestLinks.refusal(spec, node)).or(() -> GuestLinks.doubt(spec, node)).stream())
+                    .forEach(doubt -> context.say("warning: " + doubt + "; check 'address' and 'interface'"));
+        }
+    }
+
+    private Optional<TargetNode> here(String node) {
+        try {
+            return Optional.of(TargetNode.find(context.data(), node));
+        } catch (Failure notOfThisHost) {
+            return Optional.empty();
+        }
+    }
+
+    /** @throws Failure if there are as many guests as a cluster may have */
+    static void requireRoom(int guests) {
+        if (guests >= GuestLimit.MOST) {
+            throw Failure.failed("the cluster has " + guests + " guests, and the limit is " + GuestLimit.MOST + ". "
+                    + "Remove a guest or create another cluster. Nothing was written");
+        }
+    }
+
+    /** Whether 'guest import' has brought data for it to the node that its file names: that is newer than what was left. */
+    private boolean isImported(GuestSpec spec) {
+        List<String> nodes = spec.nodes().allowed();
+        try {
+            return nodes.size() == 1
+                    && TargetNode.find(context.data(), nodes.getFirst()).staged(spec.storageName()).stage() != StagedVolume.Stage.NOTHING;
+        } catch (Failure | IOException notOfThisHost) {
+            return false;
+        }
+    }
+}
