@@ -22,6 +22,10 @@ class RoomsTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final Path CLI = ROOT.resolve("services/cli/src/main/java/dev/holdfast/cli");
+    private static final AllowedImports ALLOWED = AllowedImports.parse(read(ROOT.resolve("infra/lint/imports.txt")));
+
+    /** An import, or a class of ours that is named in full outside texts and comments. */
+    private static final String USE = "(?m)^(?:import (?:static )?|[^\"*/\\n]*?(?=dev\\.holdfast\\.[\\w.]+\\.[A-Z]))([\\w.]+)";
 
     @ParameterizedTest
     @MethodSource("product")
@@ -33,26 +37,33 @@ class RoomsTest {
         assertThat(dependencies(module)).noneMatch(each -> each.module().equals("simulator") && !each.isForTests());
     }
 
-    /** The schemas come with the encoding. */
     @ParameterizedTest
-    @CsvSource({
-        "services/cluster, cluster core encoding schemas messaging guard",
-        "services/view,    view cluster core encoding schemas audit messaging",
-        "services/console, console operations view cluster core encoding schemas audit messaging",
-        "lab/simulator,    simulator core encoding schemas",
-    })
-    void aLowModuleUsesOnlyTheModulesThatItMay(String module, String allowed) {
-        List<String> names = List.of(allowed.split(" "));
+    @MethodSource("rooms")
+    void aModuleImportsOnlyWhatTheFileAllows(String module) {
+        List<Use> uses = matches(ROOT.resolve(module).resolve("src/main/java"), USE);
 
-        assertThat(matches(ROOT.resolve(module).resolve("src/main/java"), "\\bdev\\.holdfast\\.(\\w+)"))
+        assertThat(uses)
                 .isNotEmpty()
-                .filteredOn(use -> !names.contains(use.name()))
+                .filteredOn(use -> !ALLOWED.allows(packageOf(use.file()), use.name()))
+                .as("imports that infra/lint/imports.txt does not allow")
                 .isEmpty();
-        assertThat(dependencies(module))
-                .filteredOn(each -> !each.isForTests())
-                .extracting(Dependency::module)
-                .isNotEmpty()
-                .isSubsetOf(names);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"heartbeat", "quorum", "replication", "recovery"})
+    void theFileLetsNoServiceAndNoLibraryImportAService(String service) {
+        assertThat(ALLOWED.rooms().keySet())
+                .filteredOn(room -> ALLOWED.allows("dev.holdfast." + room, "dev.holdfast." + service + ".Any"))
+                .contains(service, "node")
+                .isSubsetOf(service, "node", "lab");
+    }
+
+    @ParameterizedTest
+    @MethodSource("rooms")
+    void noPackageGrowsFarBeyondThirtyFiles(String module) {
+        assertThat(matches(ROOT.resolve(module).resolve("src/main/java"), "(?m)^package ([\\w.]+);").stream()
+                        .collect(Collectors.groupingBy(Use::name, Collectors.counting())))
+                .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
     }
 
     @Test
@@ -96,8 +107,16 @@ class RoomsTest {
         return Stream.concat(Stream.of("schemas"), modulesIn("services"));
     }
 
+    static Stream<String> rooms() {
+        return Stream.concat(product(), modulesIn("lab"));
+    }
+
     static Stream<String> modules() {
-        return Stream.concat(Stream.concat(product(), modulesIn("lab")), Stream.of("e2e-tests"));
+        return Stream.concat(rooms(), Stream.of("e2e-tests"));
+    }
+
+    private static String packageOf(Path file) {
+        return file.getParent().toString().replaceFirst(".*/src/main/java/", "").replace('/', '.');
     }
 
     private static Stream<String> modulesIn(String folder) {
