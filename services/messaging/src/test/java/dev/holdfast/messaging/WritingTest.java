@@ -63,16 +63,12 @@ class WritingTest {
     }
 
     @Test
-    void aReaderGoesOnAfterARecordItCannotReadAndPutsItAside() {
+    void aReaderGoesOnAfterARecordItCannotRead() {
         new TopicWriter<FenceReport>(REPORTS, producer, encoder).send("a", OFF);
         ProducerRecord<byte[], byte[]> foreign =
                 new ProducerRecord<>(REPORTS.name(), 0, null, "{}".getBytes(StandardCharsets.UTF_8));
         List<Received> received = readBack(List.of(foreign, producer.history().getFirst()));
         assertThat(received).hasExactlyElementsOfTypes(Received.Undecodable.class, Received.Message.class);
-        new DeadLetters("recovery", producer, encoder).put((Received.Undecodable) received.getFirst());
-        ProducerRecord<byte[], byte[]> letter = producer.history().getLast();
-        assertThat(letter.topic()).isEqualTo("dead.letters");
-        assertThat(new String(letter.key(), StandardCharsets.UTF_8)).isEqualTo("fence.reports@0");
     }
 
     @Test

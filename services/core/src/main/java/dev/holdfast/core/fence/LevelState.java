@@ -4,7 +4,6 @@ import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What is known of one level of a node (F10).
@@ -62,12 +61,6 @@ public record LevelState(
         return fresh
                 ? null
                 : lastOn == null ? "no node has read its power as on yet" : "no node has read its power as on for 24 h";
-    }
-
-    /** The age of its last "on" by that wall clock, for people; empty if there was none. */
-    public Optional<Duration> sinceLastOn(Instant now) {
-        return Optional.ofNullable(lastOn)
-                .map(on -> now.isBefore(on.at()) ? Duration.ZERO : Duration.between(on.at(), now));
     }
 
     public LevelState withProof(LevelProof next, String why, boolean onlyByTest) {

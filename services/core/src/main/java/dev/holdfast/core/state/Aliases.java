@@ -63,14 +63,6 @@ public record Aliases(List<Alias> all) {
         return storageName(then, decision).equals(storageName(now));
     }
 
-    /** Every name that the guest with that storage name may have had. */
-    public List<String> namesOf(String storageName) {
-        Stream<String> others = all.stream()
-                .filter(alias -> alias.storedAs().equals(storageName))
-                .map(Alias::guest);
-        return Stream.concat(Stream.of(storageName), others).distinct().toList();
-    }
-
     /** After the decision of that number; this very one if it says nothing about names. */
     public Aliases after(Event event, long decision) {
         return switch (event) {

@@ -41,10 +41,6 @@ public final class QemuMessage {
         return tree.path("error").isObject() ? Optional.of(text("desc").orElse(line)) : Optional.empty();
     }
 
-    public boolean isAnswer() {
-        return tree.has("return") || tree.has("error");
-    }
-
     /** The first text of that name, wherever it stands. */
     public Optional<String> text(String name) {
         return tree.findValues(name).stream().filter(JsonNode::isTextual).map(JsonNode::asText).findFirst();

@@ -26,9 +26,6 @@ public record SnapshotRequest(
         Duration maxPause,
         RunningDisks disks) {
 
-    /** Short enough that no client of a database notices more than a slow answer. */
-    public static final Duration DEFAULT_MAX_PAUSE = Duration.ofMillis(500);
-
     /** Of a guest that is no running virtual machine. */
     public SnapshotRequest(
             String guest,

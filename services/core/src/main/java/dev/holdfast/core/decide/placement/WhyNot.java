@@ -23,11 +23,6 @@ public final class WhyNot {
 
     private WhyNot() {}
 
-    /** What a node lacks to run a guest that is a virtual machine, as a sentence about it; null for nothing. */
-    public static String lacksForMachine(ClusterState state, GuestState guest, String node) {
-        return MachineHosting.refusal(state, guest, node);
-    }
-
     /** Which nodes could not take the guest now, in their order, and why; a node on which it runs is no candidate. */
     public static List<Refusal> refusals(ClusterState state, GuestState guest) {
         List<Refusal> refusals = new ArrayList<>();
