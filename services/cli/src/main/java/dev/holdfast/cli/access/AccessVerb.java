@@ -5,6 +5,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.read.ClusterAccess;
 
@@ -13,7 +14,7 @@ abstract class AccessVerb extends Verb {
 
     @Override
     public final Integer call() {
-        ClusterConfig config = SecurityList.secureConfig(config(), data());
+        ClusterConfig config = ClusterCertificates.requireSecure(config(), data());
         try (ClusterAccess access = administratorAccess()) {
             change(new AccessLog(access, new ClusterFolder(data()), config, screen()::progress));
         }

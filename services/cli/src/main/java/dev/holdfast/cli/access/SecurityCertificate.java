@@ -1,16 +1,12 @@
 package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,19 +38,8 @@ final class SecurityCertificate extends Verb {
 
     @Override
     public Integer call() {
-        ClusterConfig config = SecurityList.secureConfig(config(), data());
-        SecurityPassword.requireUser(user);
-        if (Files.exists(file)) {
-            throw Failure.badInput("--file " + file + ": the file already exists. Choose another name, or move it away");
-        }
-        Duration valid = SecurityRenew.validFor(days);
+        new ClusterCertificates(config(), data()).issue(user, file, days);
         ClusterSecrets secrets = new ClusterFolder(data()).secrets();
-        try {
-            secrets.issueUser(config, user, file, valid);
-        } catch (IOException failed) {
-            throw Failure.failed("cannot create the certificate: " + failed.getMessage()
-                    + ". Run this in the folder where the cluster was created", failed);
-        }
         screen().result(
                 "Key and certificate of " + user + " are in " + file + ". The authority to trust is in " + secrets.authority(),
                 Fields.of("user", user).and("file", file.toString()).and("authority", secrets.authority().toString())

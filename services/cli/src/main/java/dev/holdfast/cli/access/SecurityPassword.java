@@ -3,11 +3,10 @@ package dev.holdfast.cli.access;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.operations.security.People;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
@@ -31,7 +30,7 @@ final class SecurityPassword extends Verb {
 
     @Override
     public Integer call() {
-        ClusterConfig config = SecurityList.secureConfig(config(), data());
+        ClusterConfig config = ClusterCertificates.requireSecure(config(), data());
         String name = People.nameOf(user);
         ClusterFolder folder = new ClusterFolder(data());
         try (ClusterAccess access = administratorAccess()) {
@@ -40,12 +39,5 @@ final class SecurityPassword extends Verb {
         Path file = folder.secrets().passwordOf(name);
         screen().result(name + " has a new password, in " + file, Fields.of("user", name).and("file", file.toString()));
         return ExitCode.OK;
-    }
-
-    /** @throws Failure if it is none of the shared users */
-    static void requireUser(String user) {
-        if (!ClusterSecrets.USERS.contains(user)) {
-            throw Failure.badInput("USER '" + user + "': must be one of " + String.join(", ", ClusterSecrets.USERS));
-        }
     }
 }

@@ -1,21 +1,13 @@
 package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cluster.security.Authority;
-import dev.holdfast.messaging.security.NodeCertificate;
 import dev.holdfast.operations.security.AccessLog;
-import dev.holdfast.operations.security.Attempt;
+import dev.holdfast.operations.security.Revocation;
 import dev.holdfast.operations.security.ShutOut;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
-import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,40 +55,9 @@ final class SecurityRevoke extends AccessVerb {
                     Fields.of("node", node).and("shutOut", true));
             return;
         }
-        BigInteger serial = Attempt.to("read " + certificate, this::serial);
-        String hex = serial.toString(16);
-        List<String> behind = log.change("certificate " + hex + " is revoked", list -> list.withRevoked(serial));
-        screen().result("Certificate " + hex + " is revoked.", Fields.of("serial", hex).and("notYetOn", behind));
-    }
-
-    private BigInteger serial() throws IOException {
-        BigInteger serial = named();
-        if (Authority.certificates(secrets().authority()).stream().anyMatch(each -> each.getSerialNumber().equals(serial))) {
-            throw Failure.badInput(certificate + " is the certificate authority. Replace it with './holdfast security authority renew'");
-        }
-        Path own = secrets().administratorIdentity();
-        if (Files.exists(own) && Authority.certificate(own).getSerialNumber().equals(serial)) {
-            throw Failure.badInput(certificate + " is the administrator's certificate in this folder. Create a new one with "
-                    + "'./holdfast security renew', then revoke " + serial.toString(16));
-        }
-        return serial;
-    }
-
-    private BigInteger named() throws IOException {
-        if (Files.isRegularFile(Path.of(certificate))) {
-            X509Certificate read = Authority.certificate(Path.of(certificate));
-            NodeCertificate.of(read).ifPresent(ofNode -> {
-                throw Failure.badInput(certificate + " belongs to node " + ofNode.node() + ", which issues its own certificates. "
-                        + "To revoke all of them, use --node " + ofNode.node());
-            });
-            return read.getSerialNumber();
-        }
-        // As OpenSSL prints it, too. Ours have 120 random bits.
-        String digits = certificate.replaceFirst("(?i)^(serial=|0x)", "").replaceAll("[:\\s]", "");
-        if (!digits.matches("\\p{XDigit}{20,32}")) {
-            throw Failure.badInput("'" + certificate + "' is not a file or a serial number. "
-                    + "List the serial numbers with './holdfast security list'");
-        }
-        return new BigInteger(digits, 16);
+        Revocation.Result revoked = new Revocation(log, certificate).run();
+        screen().result(
+                "Certificate " + revoked.serial() + " is revoked.",
+                Fields.of("serial", revoked.serial()).and("notYetOn", revoked.notYetOn()));
     }
 }

@@ -5,17 +5,13 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.Role;
-import dev.holdfast.operations.bringup.Users;
 import dev.holdfast.operations.security.AccessLog;
-import dev.holdfast.operations.security.Attempt;
+import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.operations.security.People;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.read.ClusterAccess;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,25 +64,18 @@ final class SecurityUser extends Group {
             footer = "  ./holdfast security user list")
     static final class Show extends Verb {
 
-        private record Row(String user, Role role, boolean shared) {}
-
-        private static final Listing<Row> LISTING = new Listing<Row>(
-                        row -> Fields.of("user", row.user()).and("role", row.role().toString()).and("shared", row.shared()))
-                .column("USER", Row::user)
+        private static final Listing<People.User> LISTING = new Listing<People.User>(
+                        row -> Fields.of("user", row.name()).and("role", row.role().toString()).and("shared", row.shared()))
+                .column("USER", People.User::name)
                 .column("ROLE", row -> row.role().toString())
                 .column("NAME IN THE LOG", row -> row.shared() ? "as typed" : "proven");
 
         @Override
         public Integer call() {
-            SecurityList.secureConfig(config(), data());
-            List<Row> rows = new ArrayList<>();
+            ClusterCertificates.requireSecure(config(), data());
             try (ClusterAccess access = access()) {
-                AccessLog.inForce(access).people().forEach((name, person) -> rows.add(new Row(name, person.role(), false)));
-                Set<String> known = Attempt.to("ask for users", () -> Users.known(access.admin()));
-                ClusterSecrets.USERS.stream().filter(known::contains).forEach(name ->
-                        rows.add(new Row(name, name.equals(ClusterSecrets.OPERATOR) ? Role.ADMINISTRATE : Role.LOOK, true)));
+                screen().list(LISTING, People.list(access));
             }
-            screen().list(LISTING, rows);
             return ExitCode.OK;
         }
     }

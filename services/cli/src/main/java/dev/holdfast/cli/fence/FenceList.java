@@ -1,5 +1,6 @@
 package dev.holdfast.cli.fence;
 
+import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
@@ -9,7 +10,7 @@ import dev.holdfast.view.fence.LevelRow;
 import dev.holdfast.view.fence.PowerWords;
 import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.StateReader;
+import dev.holdfast.view.read.SettingsReader;
 import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -28,12 +29,12 @@ import picocli.CommandLine.Command;
             "  ./holdfast fence list",
             "  ./holdfast fence list -o json   with options and outlets",
         })
-public final class FenceList extends FenceVerb {
+public final class FenceList extends Verb {
 
     @Override
     public Integer call() {
         try (ClusterAccess access = access()) {
-            ClusterState state = stateOf(new StateReader(access));
+            ClusterState state = new SettingsReader(access).state();
             ClusterSettings settings = state.settings();
             List<NodeState> nodes = settings.nodes().stream().map(state::node).toList();
             screen().list(

@@ -3,10 +3,9 @@ package dev.holdfast.cli.fence;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.view.cost.Plan;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.StateReader;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.fence.FollowedPower;
+import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast fence off a --why 'it hangs'",
             "  ./holdfast fence off a --with-guests",
         })
-public final class FenceOff extends FenceVerb {
+public final class FenceOff extends Verb {
 
     @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
     private String node;
@@ -53,11 +52,10 @@ public final class FenceOff extends FenceVerb {
     @Override
     public Integer call() {
         knownNode(node);
-        try (ClusterAccess access = access()) {
-            levelsOf(stateOf(new StateReader(access)), node);
-            var request = new OperatorCommand.CutPower(node, withGuests);
-            costs().require(access, Plan.of(request), force, change);
-            return follow(access, change, request, wait);
-        }
+        return operate(change, context -> {
+            FollowedPower.Result result = new PowerSwitching(context, node, wait)
+                    .off(withGuests, plan -> costs().require(context.access(), plan, force, change));
+            return PowerResult.show(result, screen());
+        });
     }
 }

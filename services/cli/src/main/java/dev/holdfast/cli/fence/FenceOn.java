@@ -2,9 +2,8 @@ package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
-import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.StateReader;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./holdfast fence on a",
         })
-public final class FenceOn extends FenceVerb {
+public final class FenceOn extends Verb {
 
     @Parameters(paramLabel = "NODE", description = "The node to switch on.")
     private String node;
@@ -41,9 +40,6 @@ public final class FenceOn extends FenceVerb {
     @Override
     public Integer call() {
         knownNode(node);
-        try (ClusterAccess access = access()) {
-            levelsOf(stateOf(new StateReader(access)), node);
-            return follow(access, change, new OperatorCommand.RestorePower(node), wait);
-        }
+        return operate(change, context -> PowerResult.show(new PowerSwitching(context, node, wait).on(), screen()));
     }
 }

@@ -1,10 +1,9 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.alerts.ReceiversFile;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.FenceSecrets;
-import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.alerts.Installation;
+import dev.holdfast.operations.fence.FenceSecretStore;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
@@ -16,8 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -45,29 +42,14 @@ public final class FenceSecret extends Verb {
             throw Failure.badInput(
                     "NAME must be up to 63 letters, digits, - and _. Give the name here, not the password");
         }
-        ClusterFolder folder = new ClusterFolder(isAnywhere() || NodeHere.find().isEmpty() ? data() : NodeHere.FOLDERS);
-        Map<String, ReceiversFile> here = ReceiversFile.onThisMachine(config(), folder);
-        if (here.isEmpty()) {
-            throw Failure.failed(
-                    "no node's folder is in " + folder.root() + ". Run the command on the machine of each node");
-        }
         Console console = System.console();
-        String value = console != null && console.isTerminal() ? typed(console) : piped(System.in);
-        FenceSecrets.refusal(value).ifPresent(why -> {
-            throw Failure.badInput(why);
-        });
-        here.keySet().forEach(node -> write(FenceSecrets.of(folder.node(node)), value));
-        List<String> elsewhere = config().nodes().stream()
-                .filter(node -> !here.containsKey(node))
-                .toList();
+        Installation stored = new FenceSecretStore(config(), nodesHere())
+                .store(name, () -> console != null && console.isTerminal() ? typed(console) : piped(System.in));
+        String rest = " Run the same command on " + String.join(", ", stored.elsewhere()) + ".";
         screen().result(
-                        "Stored secret " + name + " on " + String.join(", ", here.keySet()) + "."
-                                + (elsewhere.isEmpty()
-                                        ? ""
-                                        : " Run the same command on " + String.join(", ", elsewhere) + "."),
-                        Fields.of("secret", name)
-                                .and("installed", List.copyOf(here.keySet()))
-                                .and("elsewhere", elsewhere));
+                "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."
+                        + (stored.elsewhere().isEmpty() ? "" : rest),
+                Fields.of("secret", name).and("installed", stored.here()).and("elsewhere", stored.elsewhere()));
         return ExitCode.OK;
     }
 
@@ -88,15 +70,6 @@ public final class FenceSecret extends Verb {
             throw Failure.badInput("standard input is not UTF-8 text. Save the secret as UTF-8, or type it");
         } catch (IOException unreadable) {
             throw Failure.failed("cannot read standard input: " + Reason.of(unreadable));
-        }
-    }
-
-    private void write(FenceSecrets secrets, String value) {
-        try {
-            secrets.write(name, value);
-        } catch (IOException unwritable) {
-            throw Failure.failed("cannot write " + secrets.file(name) + ": " + Reason.of(unwritable)
-                    + ". Repeat the command as the node's user");
         }
     }
 }

@@ -3,14 +3,10 @@ package dev.holdfast.cli.fence;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.core.fence.FenceLevel;
-import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.view.Failure;
-import dev.holdfast.view.cost.Plan;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.StateReader;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.fence.FollowedPower;
+import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast fence test a",
             "  ./holdfast fence test a --level pdu",
         })
-public final class FenceTestCommand extends FenceVerb {
+public final class FenceTestCommand extends Verb {
 
     @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
     private String node;
@@ -54,18 +50,10 @@ public final class FenceTestCommand extends FenceVerb {
     @Override
     public Integer call() {
         knownNode(node);
-        try (ClusterAccess access = access()) {
-            List<String> names = levelsOf(stateOf(new StateReader(access)), node).stream()
-                    .map(FenceLevel::name)
-                    .toList();
-            String chosen = names.stream()
-                    .filter(name -> level == null || name.equalsIgnoreCase(level))
-                    .findFirst()
-                    .orElseThrow(() -> Failure.badInput(
-                            "--level '" + level + "': the levels of " + node + " are " + String.join(", ", names)));
-            var request = new OperatorCommand.TestFencing(node, chosen);
-            costs().require(access, Plan.of(request), force, change);
-            return follow(access, change, request, wait);
-        }
+        return operate(change, context -> {
+            FollowedPower.Result result = new PowerSwitching(context, node, wait)
+                    .test(level, plan -> costs().require(context.access(), plan, force, change));
+            return PowerResult.show(result, screen());
+        });
     }
 }

@@ -1,10 +1,8 @@
 package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.operations.request.Operator;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.SettingsReader;
+import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.fence.FencingChange;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -19,20 +17,13 @@ import picocli.CommandLine.Mixin;
         footer = {
             "  ./holdfast fence unset --why 'the PDU is being replaced'",
         })
-public final class FenceUnset extends FenceVerb {
+public final class FenceUnset extends Verb {
 
     @Mixin
     private Change change;
 
     @Override
     public Integer call() {
-        try (ClusterAccess access = access()) {
-            ClusterSettings present = new SettingsReader(access).inForce();
-            return Change.show(
-                    screen(),
-                    present.fencing() == null
-                            ? new Operator.Answer(null, "cluster", true, "power fencing is off already")
-                            : put(access, change, present.nextWithFencing(null, change.who(), change.why())));
-        }
+        return ask(change, context -> new FencingChange(context).unset());
     }
 }

@@ -5,7 +5,6 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,8 +33,6 @@ final class FenceConfirm extends Verb {
         if (config().reach() instanceof Net && cluster().node(node).isOn()) {
             throw Failure.failed(node + " has running processes on this host, so it is not off");
         }
-        try (ClusterAccess access = access()) {
-            return Change.show(screen(), change.operator(access).askAsThingsStand(new OperatorCommand.ConfirmOff(node)));
-        }
+        return ask(change, context -> context.operator().askAsThingsStand(new OperatorCommand.ConfirmOff(node)));
     }
 }

@@ -8,17 +8,15 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.node.AddressChange;
 import dev.holdfast.operations.node.MachineAddress;
-import dev.holdfast.operations.request.Operator;
 import dev.holdfast.setup.local.AddressFiles;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,17 +78,13 @@ final class NodeAddress extends Verb {
                     + ". If a node runs on this machine, restart it.", fields.and("files", written));
             return ExitCode.OK;
         }
-        try (ClusterAccess access = access()) {
-            AddressChange move = new AddressChange(access, config, node, address, screen()::progress);
-            Optional<Operator.Answer> refused = move.file(change, wait, plan -> costs().require(access, plan, force, change))
-                    .filter(answer -> !answer.accepted());
-            if (refused.isPresent()) {
-                return Change.show(screen(), refused.get());
-            }
+        return operate(change, context -> {
+            AddressChange move = new AddressChange(context, node, address);
+            move.file(wait, plan -> costs().require(context.access(), plan, force, change));
             files.setInCluster(node, address);
             move.awaitArrival(wait);
-        }
-        screen().result(node + " is at " + address + " and in sync.", fields.and("accepted", true));
-        return ExitCode.OK;
+            screen().result(node + " is at " + address + " and in sync.", fields.and("accepted", true));
+            return ExitCode.OK;
+        });
     }
 }

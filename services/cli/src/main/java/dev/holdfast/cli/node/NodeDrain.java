@@ -93,7 +93,7 @@ final class NodeDrain extends Verb {
         ShutdownNode request = new ShutdownNode(name, policy, reboot);
         try (ClusterAccess access = made) {
             costs().require(access, Plan.of(request), force, change);
-            new Drain(access, change.operator(access), screen()::progress).run(request, drainTimeout);
+            new Drain(change.operator(access), screen()::progress).run(request, drainTimeout);
         }
         List<String> ending = policy.resolved(reboot) == ShutdownPolicy.FREEZE ? List.of() : Cost.names(costs().found().ends());
         boolean isNeeded = !ending.isEmpty() && (policy == ShutdownPolicy.MIGRATE || costs().found().losesQuorum());

@@ -6,7 +6,6 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.EndMaintenance;
 import dev.holdfast.view.cost.Plan;
-import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -46,12 +45,11 @@ final class NodeMaintenance extends Verb {
     @Override
     public Integer call() {
         knownNode(node);
-        try (ClusterAccess access = access()) {
+        return ask(change, context -> {
             if (to == Switch.ON) {
-                costs().require(access, Plan.of(new BeginMaintenance(node)), force, change);
+                costs().require(context.access(), Plan.of(new BeginMaintenance(node)), force, change);
             }
-            return Change.show(screen(), change.operator(access)
-                    .ask(to == Switch.ON ? new BeginMaintenance(node) : new EndMaintenance(node)));
-        }
+            return context.operator().ask(to == Switch.ON ? new BeginMaintenance(node) : new EndMaintenance(node));
+        });
     }
 }

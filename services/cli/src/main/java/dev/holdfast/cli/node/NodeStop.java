@@ -122,7 +122,7 @@ final class NodeStop extends Verb {
         ShutdownNode request = new ShutdownNode(name, policy, reboot);
         try (ClusterAccess access = way.get()) {
             costs().require(access, Plan.stop(request), "--no-drain", change.timeout());
-            new Drain(access, change.operator(access), screen()::progress).run(request, drainTimeout);
+            new Drain(change.operator(access), screen()::progress).run(request, drainTimeout);
             costs().requireStill(access, Plan.stop(request), "--no-drain", change.timeout());
         }
     }

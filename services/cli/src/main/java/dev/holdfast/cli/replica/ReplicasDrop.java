@@ -3,7 +3,6 @@ package dev.holdfast.cli.replica;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,9 +33,6 @@ final class ReplicasDrop extends Verb {
     @Override
     public Integer call() {
         knownNode(node);
-        try (ClusterAccess access = access()) {
-            return Change.show(
-                    screen(), change.operator(access).ask(new OperatorCommand.DropDivergent(guest, node, name)));
-        }
+        return ask(change, context -> context.operator().ask(new OperatorCommand.DropDivergent(guest, node, name)));
     }
 }

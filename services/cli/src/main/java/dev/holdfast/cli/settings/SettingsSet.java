@@ -2,24 +2,16 @@ package dev.holdfast.cli.settings;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.decide.membership.GapRules;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
-import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
-import dev.holdfast.operations.request.TimingEdit;
-import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.operations.settings.TimingChange;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.overview.SettingsLines;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.SettingsReader;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +40,6 @@ import picocli.CommandLine.Parameters;
         })
 final class SettingsSet extends Verb {
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-
     @Parameters(
             arity = "0..*",
             paramLabel = "KEY=VALUE",
@@ -76,48 +66,17 @@ final class SettingsSet extends Verb {
         if (profile == null && assignments.isEmpty()) {
             throw Failure.badInput("nothing to change. Give --profile or a value such as lease=12s");
         }
-        try (ClusterAccess access = access()) {
-            SettingsReader reader = new SettingsReader(access);
-            ClusterState state = reader.state();
-            ClusterSettings present = state.settings();
-            MeasuredGap measured = GapRules.measured(state);
-            Timing asked;
-            try {
-                asked = asked(present.timing(), measured);
-            } catch (IllegalArgumentException impossible) {
-                return refused(present, null, impossible.getMessage());
+        return operate(change, context -> {
+            TimingChange timing = new TimingChange(context);
+            TimingChange.Proposal proposal = timing.propose(profile, assignments, base);
+            if (proposal.refusal() == null && check) {
+                proposal = timing.check(proposal);
             }
-            long made = base == null ? present.version() : base;
-            ClusterSettings next = present.next(made, asked, change.who(), change.why()).withGap(asked.isQuick() ? measured : null);
-            String refusal = refusalOf(access, next);
-            if (refusal != null) {
-                return refused(present, next, refusal);
+            if (proposal.refusal() != null) {
+                return refused(proposal.present(), proposal.next(), proposal.refusal());
             }
-            if (asked.isQuick()) {
-                screen().progress("profile quick: " + measured.words()
-                        + (measured.losses() < MeasuredGap.ENOUGH ? ". Measure it with './holdfast settings rehearse'" : ""));
-            }
-            return check ? checked(reader, present, next) : set(access, reader, present, next);
-        }
-    }
-
-    private static String refusalOf(ClusterAccess access, ClusterSettings next) {
-        if (next.gap() != null && !access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next)) {
-            return "profile quick needs this release's schemas. When all nodes run this release, run './holdfast schemas register'";
-        }
-        return TimingRule.refusalOf(next.timing(), next.gap());
-    }
-
-    private Timing asked(Timing present, MeasuredGap measured) {
-        TimingEdit edit = new TimingEdit(present);
-        if (profile != null) {
-            edit.profile(profile);
-        }
-        if (Timing.QUICK.profile().equals(profile)) {
-            edit.set("lease=" + TimingRule.leaseFor(Timing.QUICK, measured).toMillis() + "ms");
-        }
-        assignments.forEach(edit::set);
-        return edit.done();
+            return check ? checked(proposal.present(), proposal.next()) : set(timing, proposal);
+        });
     }
 
     /** Nothing was written. */
@@ -140,14 +99,7 @@ final class SettingsSet extends Verb {
         return ExitCode.FAILED;
     }
 
-    private int checked(SettingsReader reader, ClusterSettings present, ClusterSettings next) {
-        List<String> notYet = reader.notYet(present.version());
-        boolean stale = next.version() != present.version() + 1;
-        if (stale || !notYet.isEmpty()) {
-            return refused(present, next, stale
-                    ? "version " + present.version() + " is in force, not " + (next.version() - 1)
-                    : String.join(", ", notYet) + " do not run version " + present.version() + " yet. Try again later");
-        }
+    private int checked(ClusterSettings present, ClusterSettings next) {
         String answer = "would be accepted as version " + next.version();
         if (screen().isJson()) {
             Fields fields = Fields.of("accepted", true).and("check", true).and("answer", answer)
@@ -170,24 +122,15 @@ final class SettingsSet extends Verb {
         });
     }
 
-    private int set(ClusterAccess access, SettingsReader reader, ClusterSettings present, ClusterSettings next) {
+    private int set(TimingChange timing, TimingChange.Proposal proposal) {
         if (!screen().isJson()) {
-            differences(present.timing(), next.timing());
+            differences(proposal.present().timing(), proposal.next().timing());
         }
-        Operator.Answer answer = change.operator(access).change(next);
+        Operator.Answer answer = timing.submit(proposal);
         int code = Change.show(screen(), answer);
         if (answer.accepted()) {
-            awaitTakenOn(reader, next.version());
+            timing.awaitNodes(proposal);
         }
         return code;
-    }
-
-    /** It is in force either way; whoever waits is told when every live node runs it. */
-    private void awaitTakenOn(SettingsReader reader, long version) {
-        boolean all = Waiting.until(() -> reader.notYet(version).isEmpty(), change.timeout(), BETWEEN_LOOKS);
-        screen().progress(all
-                ? "every live node runs version " + version
-                : String.join(", ", reader.notYet(version)) + " do not run version " + version
-                        + " yet. Until they do, fencing uses the timing in their own heartbeats");
     }
 }

@@ -2,26 +2,20 @@ package dev.holdfast.cli.setup;
 
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.cluster.config.Ports;
-import dev.holdfast.node.init.ClusterInit;
-import dev.holdfast.node.init.ExistingData;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.node.MachineFolders;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Wording;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -82,7 +76,13 @@ public final class InitCommand extends Verb implements TopCommand {
     @Override
     public Integer call() {
         ClusterFolder folder = new ClusterFolder(newData());
-        ClusterConfig config = create(folder);
+        Map<String, String> byNode = byNode();
+        ClusterConfig config = MachineFolders.create(
+                folder,
+                new Blueprint(name, List.copyOf(byNode.keySet()), profile, Optional.ofNullable(registryUrl),
+                        Optional.ofNullable(dataset), secure),
+                byNode,
+                Optional.ofNullable(domain));
         screen().result(
                 "Made cluster " + config.name() + " in " + folder.root() + ". Next:\n" + nextSteps(folder, config),
                 Fields.of("name", config.name())
@@ -96,22 +96,6 @@ public final class InitCommand extends Verb implements TopCommand {
         return ExitCode.OK;
     }
 
-    private ClusterConfig create(ClusterFolder folder) {
-        try {
-            Map<String, String> byNode = byNode();
-            ClusterConfig config = new ClusterConfig(
-                    name, Uuid.randomUuid().toString(), new Addresses(byNode), List.copyOf(byNode.keySet()), profile,
-                    Optional.ofNullable(registryUrl), Optional.ofNullable(dataset))
-                    .secured(secure).inDomain(Optional.ofNullable(domain));
-            Files.createDirectories(folder.root());
-            return new ClusterInit(folder).create(config);
-        } catch (ExistingData | InvalidConfig refused) {
-            throw Failure.badInput(refused.getMessage());
-        } catch (IOException | UncheckedIOException failed) {
-            throw Failure.failed("cannot create a cluster in " + folder.root() + ": " + failed.getMessage(), failed);
-        }
-    }
-
     private Map<String, String> byNode() {
         Map<String, String> byNode = new LinkedHashMap<>();
         for (String each : addresses) {
@@ -123,18 +107,7 @@ public final class InitCommand extends Verb implements TopCommand {
                 throw Failure.badInput("--address '" + each + "': the node already has an address");
             }
         }
-        refuseLoopbackBesideOthers(byNode);
         return byNode;
-    }
-
-    private static void refuseLoopbackBesideOthers(Map<String, String> byNode) {
-        boolean someAreElsewhere = byNode.values().stream().anyMatch(address -> Addresses.isLiteral(address) && !address.startsWith("127."));
-        byNode.forEach((node, address) -> {
-            if (someAreElsewhere && (address.equals("localhost") || Addresses.isLiteral(address) && address.startsWith("127."))) {
-                throw Failure.badInput("--address '" + node + "=" + address + "': no other machine reaches a loopback address. "
-                        + "Give the address that they use");
-            }
-        });
     }
 
     private static String nextSteps(ClusterFolder folder, ClusterConfig config) {

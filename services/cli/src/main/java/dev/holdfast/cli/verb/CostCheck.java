@@ -1,12 +1,8 @@
 package dev.holdfast.cli.verb;
 
-import dev.holdfast.operations.local.Waiting;
-import dev.holdfast.view.ExitCode;
+import dev.holdfast.operations.request.CostEstimate;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Cost;
-import dev.holdfast.view.cost.CostFacts;
-import dev.holdfast.view.cost.CostReader;
-import dev.holdfast.view.cost.Costs;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Screen;
@@ -14,22 +10,11 @@ import dev.holdfast.view.read.ClusterAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Says what a command will cost before it acts, and refuses one that would end guests unasked. */
 public final class CostCheck {
-
-    /** A command that cannot be refused waits no longer for its cost: the log may be gone. */
-    private static final Duration GLANCE = Duration.ofSeconds(10);
-
-    /** The same for a command that works without the log, and is often given because that hangs. */
-    private static final Duration SHORT_GLANCE = Duration.ofSeconds(5);
-
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     private final Supplier<Screen> screen;
     private Cost cost;
@@ -95,60 +80,26 @@ public final class CostCheck {
         return cost.isRefused() ? cost.losses() : List.of();
     }
 
-    /** The cost once no node is in doubt any more, or patience is over. */
-    private Cost settled(ClusterAccess access, Plan plan, Duration patience) {
-        CostReader reader = new CostReader(access);
-        long begun = System.nanoTime();
-        for (int look = 0; ; look++) {
-            boolean isLast = System.nanoTime() - begun > patience.toNanos();
-            try {
-                CostFacts facts = reader.read(plan);
-                Cost found = Costs.of(facts, plan);
-                boolean mayPass =
-                        found.isRefused() && !found.isRefusedByCluster() && facts.hasDoubtsBeside(plan.nodes());
-                if (isLast || !mayPass) {
-                    return found;
-                }
-            } catch (Failure failure) {
-                if (look == 0 || isLast || failure.exitCode() != ExitCode.NO_ANSWER) {
-                    throw failure;
-                }
-            }
-            if (look == 0) {
-                screen.get().progress("waiting for the other nodes to send heartbeats and catch up with the log ...");
-            }
-            Waiting.pause(BETWEEN_LOOKS);
-        }
-    }
-
     /** Prints the cost if the log answers soon. Never fails. */
     public void warn(ClusterAccess access, Plan plan) {
-        glance(() -> Costs.of(new CostReader(access).read(plan), plan), GLANCE);
+        show(CostEstimate.quick(access, plan));
     }
 
     /** The same, for a command that does not need the log. */
     public void warn(Supplier<ClusterAccess> way, Plan plan) {
-        glance(
-                () -> {
-                    try (ClusterAccess access = way.get()) {
-                        return Costs.of(new CostReader(access).read(plan), plan);
-                    }
-                },
-                SHORT_GLANCE);
+        show(CostEstimate.quick(way, plan));
     }
 
-    private void glance(Supplier<Cost> work, Duration within) {
-        FutureTask<Cost> task = new FutureTask<>(work::get);
-        Thread.ofPlatform().daemon().name("cost").start(task);
-        try {
-            cost = task.get(within.toMillis(), TimeUnit.MILLISECONDS);
+    private Cost settled(ClusterAccess access, Plan plan, Duration patience) {
+        return CostEstimate.settled(access, plan, patience, screen.get()::progress);
+    }
+
+    private void show(Optional<Cost> found) {
+        if (found.isPresent()) {
+            cost = found.get();
             print();
-        } catch (ExecutionException | TimeoutException unknown) {
-            task.cancel(true);
+        } else if (!Thread.currentThread().isInterrupted()) {
             screen.get().progress("warning: The log does not answer, so the cost for guests is not known.");
-        } catch (InterruptedException ending) {
-            task.cancel(true);
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -8,11 +8,12 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Where a file of receivers was put.
+ * Where a file with secrets was put.
  *
  * @param here the nodes on this machine, which have it now
  * @param elsewhere the other nodes
@@ -30,11 +31,13 @@ public record Installation(List<String> here, List<String> elsewhere) {
         }
         targets.forEach((node, target) -> check(text, node, target));
         targets.values().forEach(target -> install(text, target));
+        return on(targets.keySet(), config);
+    }
+
+    public static Installation on(Collection<String> here, ClusterConfig config) {
         return new Installation(
-                List.copyOf(targets.keySet()),
-                config.nodes().stream()
-                        .filter(node -> !targets.containsKey(node))
-                        .toList());
+                List.copyOf(here),
+                config.nodes().stream().filter(node -> !here.contains(node)).toList());
     }
 
     private static void check(String text, String node, ReceiversFile target) {

@@ -7,16 +7,14 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.fence.PowerWords;
-import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** What becomes of one request to test, cut or restore the power of a node. Only a decision ends it. */
 public final class FollowedPower {
@@ -29,8 +27,8 @@ public final class FollowedPower {
 
     private final OperatorCommand.FenceRequest request;
     private final Operator.Answer answer;
-    private final Screen screen;
-    private final List<Fields> steps = new ArrayList<>();
+    private final Consumer<String> progress;
+    private final List<Step> steps = new ArrayList<>();
     private final Set<String> moving = new HashSet<>();
     private Duration saidAt = Duration.ZERO;
     private FenceTestStage stage;
@@ -38,10 +36,22 @@ public final class FollowedPower {
     private Boolean succeeded;
     private String result;
 
-    public FollowedPower(OperatorCommand.FenceRequest request, Operator.Answer answer, Screen screen) {
+    /** An event on the way, and how long after the request it came. */
+    public record Step(String type, Duration after, String summary) {}
+
+    /**
+     * What has come of the request.
+     *
+     * @param answer says the result
+     * @param succeeded null while the request stands
+     * @param level the fence level that was used; null if that is not known
+     */
+    public record Result(Operator.Answer answer, Boolean succeeded, String level, Duration took, List<Step> steps) {}
+
+    public FollowedPower(OperatorCommand.FenceRequest request, Operator.Answer answer, Consumer<String> progress) {
         this.request = request;
         this.answer = answer;
-        this.screen = screen;
+        this.progress = progress;
     }
 
     public boolean isOver() {
@@ -130,16 +140,14 @@ public final class FollowedPower {
 
     private void step(Event event, Duration after) {
         if (steps.size() < MOST_STEPS) {
-            steps.add(Fields.of("type", event.getClass().getSimpleName())
-                    .and("afterMs", after)
-                    .and("summary", event.summary()));
+            steps.add(new Step(event.getClass().getSimpleName(), after, event.summary()));
         }
         say(event.summary(), after);
     }
 
     private void say(String text, Duration after) {
         saidAt = after;
-        screen.progress("%9s  %s".formatted(Span.of(after), text));
+        progress.accept("%9s  %s".formatted(Span.of(after), text));
     }
 
     private void end(boolean well, String text) {
@@ -147,28 +155,11 @@ public final class FollowedPower {
         result = text;
     }
 
-    /** Prints what came of it so far, and returns the exit code. */
-    public int show(Duration after) {
-        boolean isWell = isOver() && succeeded;
+    public Result result(Duration after) {
         String text = isOver()
                 ? result
                 : "no result after " + Span.of(after)
-                        + ", and the request stands. Follow it with: ./holdfast events --follow --node "
-                        + request.node();
-        if (isWell || screen.isJson()) {
-            screen.result(
-                    text,
-                    Fields.of("id", answer.id())
-                            .and("target", request.node())
-                            .and("accepted", true)
-                            .and("answer", text)
-                            .and("result", isWell ? "done" : isOver() ? "failed" : "pending")
-                            .and("level", level)
-                            .and("tookMs", after)
-                            .and("steps", steps));
-        } else {
-            screen.progress("holdfast: " + text);
-        }
-        return isWell ? ExitCode.OK : isOver() ? ExitCode.FAILED : ExitCode.NO_ANSWER;
+                        + ", and the request stands. Follow it with: ./holdfast events --follow --node " + request.node();
+        return new Result(new Operator.Answer(answer.id(), request.node(), true, text), succeeded, level, after, steps);
     }
 }

@@ -8,7 +8,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.Comparator;
@@ -22,12 +21,10 @@ public final class Drain {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
-    private final ClusterAccess access;
     private final Operator operator;
     private final Consumer<String> progress;
 
-    public Drain(ClusterAccess access, Operator operator, Consumer<String> progress) {
-        this.access = access;
+    public Drain(Operator operator, Consumer<String> progress) {
         this.operator = operator;
         this.progress = progress;
     }
@@ -69,7 +66,7 @@ public final class Drain {
     }
 
     private ClusterState state() {
-        return new StateReader(access).state();
+        return new StateReader(operator.access()).state();
     }
 
     private static String reason(GuestState guest) {

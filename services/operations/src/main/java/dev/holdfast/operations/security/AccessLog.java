@@ -8,6 +8,7 @@ import dev.holdfast.cluster.security.AuthorityFiles;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessTopic;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.AccessReports;
@@ -41,6 +42,10 @@ public final class AccessLog {
     private final ClusterConfig config;
     private final AuthorityFiles files;
     private final Consumer<String> progress;
+
+    public AccessLog(OperationContext context) {
+        this(context.access(), context.folder(), context.config(), context.progress());
+    }
 
     public AccessLog(ClusterAccess access, ClusterFolder folder, ClusterConfig config, Consumer<String> progress) {
         this.access = access;

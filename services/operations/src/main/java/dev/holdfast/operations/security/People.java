@@ -8,9 +8,13 @@ import dev.holdfast.messaging.security.Person;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.operations.bringup.Users;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +27,9 @@ public final class People {
 
     private final AccessLog log;
     private final ClusterSecrets secrets;
+
+    /** A user with a password. A shared one stands for several people. */
+    public record User(String name, Role role, boolean shared) {}
 
     public People(AccessLog log) {
         this.log = log;
@@ -97,5 +104,14 @@ public final class People {
     private Person known(String name) {
         return Optional.ofNullable(log.read().people().get(name)).orElseThrow(() -> Failure.badInput(
                 "USER '" + name + "': no person has this name. List the users with './holdfast security user list'"));
+    }
+
+    public static List<User> list(ClusterAccess access) {
+        List<User> users = new ArrayList<>();
+        AccessLog.inForce(access).people().forEach((name, person) -> users.add(new User(name, person.role(), false)));
+        Set<String> known = Attempt.to("ask for users", () -> Users.known(access.admin()));
+        ClusterSecrets.USERS.stream().filter(known::contains).forEach(name ->
+                users.add(new User(name, name.equals(ClusterSecrets.OPERATOR) ? Role.ADMINISTRATE : Role.LOOK, true)));
+        return users;
     }
 }

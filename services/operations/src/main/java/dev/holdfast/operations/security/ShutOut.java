@@ -35,9 +35,7 @@ public final class ShutOut {
         if (log.nodeHere().equals(node)) {
             throw Failure.badInput("--node " + node + ": that is this machine. Run the command on another one");
         }
-        ClusterState state = new StateReader(log.access()).read()
-                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"))
-                .state();
+        ClusterState state = new StateReader(log.access()).state();
         if (!state.settings().nodeKeys().containsKey(node)) {
             throw Failure.badInput("--node '" + node + "': must be one of " + String.join(", ", state.settings().nodeKeys().keySet()));
         }

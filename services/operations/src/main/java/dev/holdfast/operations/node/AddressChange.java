@@ -1,23 +1,19 @@
-package dev.holdfast.cli.node;
+package dev.holdfast.operations.node;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.names.NodeNames;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
-import dev.holdfast.operations.node.Drain;
-import dev.holdfast.operations.request.Operator;
+import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
-import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.NodeHttp;
-import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +27,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** Moves one node to another address while the cluster runs. After an interruption the same steps go on where it stopped. */
-record AddressChange(ClusterAccess access, ClusterConfig config, String node, String address, Consumer<String> progress) {
+public record AddressChange(OperationContext context, String node, String address) {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     /** An address that was just added needs a heartbeat to reach the log. */
@@ -41,14 +37,14 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
      * Drains the node and puts the address on the log.
      *
      * @param weigh refuses the restart if it would end guests
-     * @return empty if it is there already
+     * @throws RequestRefused if the cluster refuses the address
      */
-    Optional<Operator.Answer> file(Change change, Duration within, Consumer<Plan> weigh) {
+    public void file( Duration within, Consumer<Plan> weigh) {
         ClusterState state = state();
         if (address.equals(state.settings().addresses().get(node))) {
-            return Optional.empty();
+            return;
         }
-        if (!access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(next(state, change))) {
+        if (!context.operator().canSet(next(state))) {
             throw Failure.failed("the cluster still uses the schemas of the previous release, which cannot change an address. "
                     + "Upgrade all nodes, run 'holdfast schemas register', then repeat the command");
         }
@@ -60,24 +56,24 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
                 await(this::notReady, within, "Nothing was changed: a node moves only while all nodes are live and in sync");
                 var drain = new OperatorCommand.ShutdownNode(node, ShutdownPolicy.FAILOVER, false);
                 weigh.accept(Plan.restart(drain));
-                new Drain(access, change.operator(access), progress).run(drain, within);
+                new Drain(context.operator(), context.progress()).run(drain, within);
                 awaitGuests(state, within);
             }
         }
-        return Optional.of(change.operator(access).change(next(state(), change)));
+        context.operator().change(next(state())).orRefused();
     }
 
     /** Returns when the node serves on its new address and has caught up with the log. */
-    void awaitArrival(Duration within) {
-        NodeNames.use(config.at(Map.of(node, address)));
+    public void awaitArrival(Duration within) {
+        NodeNames.use(context.config().at(Map.of(node, address)));
         await(() -> servesThere() ? behind(List.of(node)) : Optional.of(node + " does not serve at " + address + " yet"), within,
                 "The new address is recorded in the log. Check routes and firewalls. If " + node + " was off or cut off, run on its "
                         + "machine: "
                         + "holdfast node address " + node + " " + address + " --local; systemctl restart holdfast@" + node);
     }
 
-    private ClusterSettings next(ClusterState state, Change change) {
-        return state.settings().nextWithAddress(node, address, change.who(), change.why());
+    private ClusterSettings next(ClusterState state) {
+        return state.settings().nextWithAddress(node, address, context.who(), context.why());
     }
 
     private void requireUnused(ClusterState state) {
@@ -107,7 +103,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
         state.nodes().values().stream()
                 .filter(other -> other.isLive() && !other.name().equals(node))
                 .filter(other -> other.interfaces().stream().noneMatch(each -> each.reaches(address)))
-                .forEach(other -> progress.accept("warning: " + other.name() + " has no address in the network of " + address + ": it needs a route there"));
+                .forEach(other -> context.say("warning: " + other.name() + " has no address in the network of " + address + ": it needs a route there"));
     }
 
     /** The node may be the one that decides: its restart must not hold up the guests that have just left it. */
@@ -135,7 +131,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
             if (!state.node(each).isLive()) {
                 return Optional.of(each + " is not live");
             }
-            if (config.isVoter(each) && partitions.stream().anyMatch(partition -> lacks(partition, config.idOf(each)))) {
+            if (context.config().isVoter(each) && partitions.stream().anyMatch(partition -> lacks(partition, context.config().idOf(each)))) {
                 return Optional.of("the log on " + each + " is not in sync");
             }
         }
@@ -149,7 +145,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
 
     private List<TopicPartitionInfo> partitions() {
         try {
-            return access.admin().describeTopics(TopicCatalogue.ALL.stream().map(Topic::name).toList()).allTopicNames().get().values().stream()
+            return context.access().admin().describeTopics(TopicCatalogue.ALL.stream().map(Topic::name).toList()).allTopicNames().get().values().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .toList();
         } catch (ExecutionException failed) {
@@ -161,8 +157,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
     }
 
     private ClusterState state() {
-        return new StateReader(access).read().map(PresentState::state).filter(state -> state.settings() != null)
-                .orElseThrow(() -> Failure.noAnswer("the cluster has made no decision yet. Try again in a moment"));
+        return new StateReader(context.access()).stateWithSettings();
     }
 
     /** Says each new obstacle once. The log may not answer for a moment while a node restarts. */
@@ -175,7 +170,7 @@ record AddressChange(ClusterAccess access, ClusterConfig config, String node, St
             } catch (Failure | KafkaException noAnswer) {
                 now = Optional.of(String.valueOf(noAnswer.getMessage()));
             }
-            now.filter(text -> !text.equals(last.getAndSet(text))).ifPresent(text -> progress.accept("waiting: " + text));
+            now.filter(text -> !text.equals(last.getAndSet(text))).ifPresent(text -> context.say("waiting: " + text));
             return now.isEmpty();
         }, within, BETWEEN_LOOKS);
         if (!isOver) {

@@ -1,10 +1,11 @@
-package dev.holdfast.operations.fence;
+package dev.holdfast.cli.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.fence.FollowedPower;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.OutputFormat;
@@ -21,6 +22,7 @@ class FollowedPowerTest {
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
+    private Screen screen;
 
     @Test
     void aTestShowsItsStepsAndEndsOnlyWithItsOwnVerdict() {
@@ -38,7 +40,7 @@ class FollowedPowerTest {
                 new FenceEvent.FenceTestEnded("a", "mine", "pdu", true, "pdu of a is tested and used from now on"),
                 SOON);
 
-        assertThat(test.show(SOON)).isEqualTo(ExitCode.OK);
+        assertThat(PowerResult.show(test.result(SOON), screen)).isEqualTo(ExitCode.OK);
         assertThat(err.toString().lines())
                 .containsExactly(
                         "    2.0 s  test of a: a is switched on again",
@@ -52,7 +54,7 @@ class FollowedPowerTest {
 
         test.take(new FenceEvent.FenceTestEnded("a", "mine", "pdu", false, "b fell silent, not a"), SOON);
 
-        assertThat(test.show(SOON)).isEqualTo(ExitCode.FAILED);
+        assertThat(PowerResult.show(test.result(SOON), screen)).isEqualTo(ExitCode.FAILED);
         assertThat(out.toString()).contains("\"result\":\"failed\"", "b fell silent, not a");
     }
 
@@ -61,11 +63,11 @@ class FollowedPowerTest {
         FollowedPower cut = followed(new OperatorCommand.CutPower("a", false), OutputFormat.TEXT);
         cut.take(new FenceEvent.FencingWithdrawn("a", 7, "b has no proof", true), SOON);
         cut.take(new FenceEvent.PowerReadOff("b", 8, "c", "bmc", SOON), SOON);
-        assertThat(cut.show(SOON)).isEqualTo(ExitCode.NO_ANSWER);
+        assertThat(PowerResult.show(cut.result(SOON), screen)).isEqualTo(ExitCode.NO_ANSWER);
 
         cut.take(new FenceEvent.PowerReadOff("a", 9, "c", "bmc", SOON), SOON);
 
-        assertThat(cut.show(SOON)).isEqualTo(ExitCode.OK);
+        assertThat(PowerResult.show(cut.result(SOON), screen)).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("power of a read off by c over bmc in 2.0 s", "fence on a");
     }
 
@@ -77,15 +79,13 @@ class FollowedPowerTest {
 
         on.take(new FenceEvent.PowerLeftOff("a", "5 tries to switch it on have failed"), SOON);
 
-        assertThat(on.show(SOON)).isEqualTo(ExitCode.FAILED);
+        assertThat(PowerResult.show(on.result(SOON), screen)).isEqualTo(ExitCode.FAILED);
         assertThat(err.toString())
                 .contains("could not be switched on by b: no answer", "holdfast: a is not switched on again: 5 tries");
     }
 
     private FollowedPower followed(OperatorCommand.FenceRequest request, OutputFormat format) {
-        return new FollowedPower(
-                request,
-                new Operator.Answer("mine", "a", true, ""),
-                new Screen(new PrintWriter(out), new PrintWriter(err), format));
+        screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
+        return new FollowedPower(request, new Operator.Answer("mine", "a", true, ""), screen::progress);
     }
 }

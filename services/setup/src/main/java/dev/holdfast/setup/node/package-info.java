@@ -1,0 +1,2 @@
+/** Adds, replaces and removes nodes, and makes the folders of a cluster of machines. */
+package dev.holdfast.setup.node;
