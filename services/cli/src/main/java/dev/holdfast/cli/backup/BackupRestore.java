@@ -176,7 +176,7 @@ final class BackupRestore extends BackupReading {
             TargetNode here = TargetNode.find(data(), node == null && replace ? nodeWithData(present) : node);
             Operator operator = change.operator(access);
             FirstStart start = new FirstStart(new OperationContext(operator, this::access, data(), progress()), here);
-            RestoreSite site = new RestoreSite(new LoggedCluster(reader, operator, start), config(), here, screen(), this::fetch);
+            RestoreSite site = new RestoreSite(new LoggedCluster(reader, operator, start), config(), here, progress(), this::fetch);
             try (BackupTargetAccess at = open(guest)) {
                 if (as != null) {
                     new RestoreAsNewGuest(site, as, address, assignments)

@@ -59,8 +59,7 @@ public final class InPlace {
     /** An interrupted restore goes on with its backup, although there may be a newer one by now. */
     public Choice.Wish resuming(Choice.Wish wish) throws IOException {
         Optional<RestoreNote> note = unfinished().filter(_ -> wish.id() == null);
-        note.ifPresent(_ -> site.screen()
-                .progress("Going on with the unfinished restore of " + name
+        note.ifPresent(_ -> site.say("Going on with the unfinished restore of " + name
                         + ". To take another backup, name it with --backup ID."));
         return note.map(found -> new Choice.Wish(found.backup(), wish.before())).orElse(wish);
     }
@@ -141,7 +140,7 @@ public final class InPlace {
     private void stop(Staging staging, Rules untied, boolean wasTied) throws IOException {
         GuestState running = guest();
         requireNewestHere(running);
-        site.screen().progress("The backup is whole on " + node + ". Stopping " + name);
+        site.say("The backup is whole on " + node + ". Stopping " + name);
         declare(new Rules(List.of(node), List.of()), RequestedState.DISABLED);
         await(
                 "stopped",
@@ -158,7 +157,7 @@ public final class InPlace {
 
     /** Returns an epoch from which on all snapshots are of the restored data. */
     private long start(Staging staging) throws IOException {
-        site.screen().progress("Starting " + name + " on " + node);
+        site.say("Starting " + name + " on " + node);
         if (guest().requested() != RequestedState.STARTED) {
             declare(rulesOf(guest()), RequestedState.STARTED);
         }
@@ -178,7 +177,7 @@ public final class InPlace {
     /** Returns what is left to do. */
     private Optional<String> untie(Staging staging, Rules untied, long epoch) throws IOException {
         if (!behind(site.cluster().state(), untied, epoch).isEmpty()) {
-            site.screen().progress(name + " runs. Waiting until the other nodes have a replica of the restored data");
+            site.say(name + " runs. Waiting until the other nodes have a replica of the restored data");
             site.cluster().ask(new OperatorCommand.RequestReplication(name));
         }
         Waiting.until(
@@ -237,8 +236,7 @@ public final class InPlace {
                     GuestState now = guest();
                     if (now.waiting() != null
                             && (seen[0] == null || !now.waiting().equals(seen[0].waiting()))) {
-                        site.screen()
-                                .progress(name + " is waiting: "
+                        site.say(name + " is waiting: "
                                         + PlainReason.of(now.waiting().reason()));
                     }
                     seen[0] = now;

@@ -9,18 +9,22 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Screen;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The node of this machine onto which guests are restored, and its cluster. */
-public record RestoreSite(RestoreCluster cluster, ClusterConfig config, TargetNode node, Screen screen, Fetcher fetcher) {
+public record RestoreSite(RestoreCluster cluster, ClusterConfig config, TargetNode node, Consumer<String> progress, Fetcher fetcher) {
 
     /** Fills an empty folder with a backup's files, or throws. */
     @FunctionalInterface
     public interface Fetcher {
         void fetch(Chosen backup, Path folder) throws BackupException, InterruptedException;
+    }
+
+    void say(String sentence) {
+        progress.accept(sentence);
     }
 
     void requireLive(ClusterState state) {

@@ -99,7 +99,7 @@ class InPlaceTest {
         assertThatThrownBy(() -> replace("first")).isInstanceOf(CancellationException.class);
         assertThat(cluster.node.staged("shop").takeOver(Files.createDirectory(folder.resolve("empty"))))
                 .isFalse();
-        RestoreSite damaged = new RestoreSite(cluster, SmallCluster.CONFIG, cluster.node, cluster.screen(), (_, into) -> {
+        RestoreSite damaged = new RestoreSite(cluster, SmallCluster.CONFIG, cluster.node, cluster::say, (_, into) -> {
             assertThat(into).as("nothing of the killed one is trusted").isEmptyDirectory();
             throw new BackupException(BackupFailure.Kind.DAMAGED, "damaged");
         });
@@ -123,8 +123,7 @@ class InPlaceTest {
         cluster.reached.add("c");
         RestoreResult again = replace("newer");
         assertThat(again.notes()).isEmpty();
-        again.show(cluster.screen());
-        assertThat(cluster.said.toString()).contains("This run changed no data");
+        assertThat(again.sentence()).contains("This run changed no data");
         assertThat(shop().spec()).isEqualTo(SHOP);
         assertThat(cluster.row("shop")).hasContent("written since");
     }
@@ -169,7 +168,7 @@ class InPlaceTest {
                 cluster,
                 SmallCluster.CONFIG,
                 new TargetNode("b", folder.resolve("b"), Optional.empty()),
-                cluster.screen(),
+                cluster::say,
                 cluster.site().fetcher());
 
         assertThatThrownBy(() -> new InPlace(onB, "shop", NONE).run(SmallCluster.backup("first", SHOP), false))

@@ -120,13 +120,17 @@ public final class SmallCluster implements RestoreCluster {
                 new Choice(id, true, List.of()));
     }
 
+    void say(String sentence) {
+        said.append(sentence).append('\n');
+    }
+
     Screen screen() {
         return new Screen(new PrintWriter(said), new PrintWriter(said), OutputFormat.TEXT);
     }
 
     /** Each backup holds the file {@code row} with its id. */
     RestoreSite site() {
-        return new RestoreSite(this, CONFIG, node, screen(), (backup, folder) -> {
+        return new RestoreSite(this, CONFIG, node, this::say, (backup, folder) -> {
             fetches++;
             write(folder.resolve("row"), "half");
             atChange.run();
