@@ -1,15 +1,14 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.backup.BackupException;
-import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.restore.BackupFiles;
+import dev.holdfast.operations.restore.BackupFinder;
 import dev.holdfast.operations.restore.Chosen;
 import dev.holdfast.operations.restore.OneFile;
 import dev.holdfast.operations.restore.PathInBackup;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Size;
-import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,12 +60,10 @@ final class BackupGet extends BackupReading {
         }
         Path written = (to == null ? Path.of(wanted.names().getLast()) : to).toAbsolutePath();
         OneFile file = new OneFile(written, force);
-        boolean isInDisk = disk.isGiven();
+        BackupFiles files = new BackupFiles(disk.chosen(), progress());
         try (BackupTargetAccess at = openToRead(guest)) {
-            Chosen backup = attempt(() -> choose(at, guest, wish()));
-            long bytes = attempt(() -> isInDisk
-                    ? disk.inside(backup, screen(), reader -> file.write(part -> reader.copy(wanted.names(), part)))
-                    : fetch(backup, wanted, file));
+            Chosen backup = BackupFinder.attempt(() -> finder().choose(at, guest, wish()));
+            long bytes = BackupFinder.attempt(() -> files.get(backup, wanted, file));
             screen().result(
                             "Wrote %s (%s) from %s."
                                     .formatted(PathInBackup.shown(written.toString()), Size.of(bytes), backup.named()),
@@ -76,12 +73,5 @@ final class BackupGet extends BackupReading {
                                     .and("bytes", bytes));
         }
         return ExitCode.OK;
-    }
-
-    private long fetch(Chosen backup, PathInBackup wanted, OneFile file)
-            throws BackupException, IOException, InterruptedException {
-        try (TransferProgress progress = new TransferProgress(screen())) {
-            return file.write(part -> backup.archive().get(backup.contents(), wanted.text(), part, progress));
-        }
     }
 }

@@ -1,11 +1,12 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.archive.Archive;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.restore.BackupFiles;
+import dev.holdfast.operations.restore.BackupFiles.Name;
+import dev.holdfast.operations.restore.BackupFinder;
 import dev.holdfast.operations.restore.Choice;
-import dev.holdfast.operations.restore.Chosen;
 import dev.holdfast.operations.restore.PathInBackup;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
@@ -13,10 +14,6 @@ import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.Size;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,8 +37,6 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast backup ls shop-db --backups --from vault.yaml  the backups of one",
         })
 final class BackupLs extends BackupReading {
-
-    private static final int MOST = 200_000;
 
     private static final Listing<Name> NAMES = new Listing<Name>(name -> Fields.of("path", name.path())
                     .and("kind", name.kind())
@@ -75,60 +70,30 @@ final class BackupLs extends BackupReading {
     @Mixin
     private DiskOptions disk;
 
-    /** What a tool does not say is null. */
-    private record Name(String path, String kind, Long bytes, Integer mode, Instant modified) {
-
-        String octalMode() {
-            return mode == null ? null : "%04o".formatted(mode & 07777);
-        }
-    }
-
     @Override
     public Integer call() {
         PathInBackup wanted = PathInBackup.of(path);
-        if (disk.isGiven() && recursive) {
+        BackupFiles files = new BackupFiles(disk.chosen(), progress());
+        if (files.disk() != null && recursive) {
             throw Failure.badInput("--recursive does not work with --disk. List one folder at a time");
         }
         try (BackupTargetAccess at = openToRead(guest)) {
             if (guest == null) {
                 screen().list(
                                 new Listing<String>(name -> Fields.of("guest", name)).column("GUEST", name -> name),
-                                attempt(() -> guestsAt(at)));
+                                BackupFinder.attempt(() -> BackupFinder.guestsAt(at)));
             } else if (backups) {
-                listBackups(attempt(() -> archive(at, repository(guest)).list()));
+                listBackups(BackupFinder.attempt(() -> BackupFinder.archive(at, finder().repository(guest)).list()));
             } else {
-                List<Name> names = attempt(() -> names(choose(at, guest, wish()), wanted));
-                screen().list(
-                                NAMES,
-                                names.stream()
-                                        .sorted(Comparator.comparing(Name::path))
-                                        .toList());
+                screen().list(NAMES, BackupFinder.attempt(() -> files.list(finder().choose(at, guest, wish()), wanted, recursive)));
             }
         }
         return ExitCode.OK;
     }
 
-    private List<Name> names(Chosen backup, PathInBackup wanted)
-            throws BackupException, IOException, InterruptedException {
-        if (disk.isGiven()) {
-            return disk.inside(backup, screen(), reader -> reader.list(wanted.names())).stream()
-                    .map(each -> new Name(each.path(), each.kind(), each.bytes(), each.mode(), null))
-                    .toList();
-        }
-        List<Name> names = new ArrayList<>();
-        backup.archive().entries(backup.contents(), wanted.text(), recursive, each -> {
-            if (names.size() == MOST) {
-                throw Failure.failed("there are more than " + MOST
-                        + " names. List a folder further down, or restore with --to FOLDER");
-            }
-            names.add(new Name(each.path(), each.kind(), each.bytes(), each.mode(), each.modified()));
-        });
-        return names;
-    }
-
     private void listBackups(List<Archive.Listed> listed) {
         Set<String> onLog =
-                known(guest).orElse(List.of()).stream().map(Choice.Known::id).collect(Collectors.toSet());
+                finder().known(guest).orElse(List.of()).stream().map(Choice.Known::id).collect(Collectors.toSet());
         if (!listed.stream().map(Archive.Listed::id).allMatch(onLog::contains)) {
             screen().progress(
                             "warning: only a log vouches for a backup. Whoever had a node's files could add one, with any time.");

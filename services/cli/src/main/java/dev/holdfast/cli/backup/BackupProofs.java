@@ -17,7 +17,6 @@ import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +70,7 @@ final class BackupProofs extends Verb {
         ProofReport report;
         try (ClusterAccess access = access()) {
             ClusterState state =
-                    new StateReader(access).read().map(PresentState::state).orElse(ClusterState.EMPTY);
+                    new StateReader(access).stateOrEmpty();
             screen().progress("Reading the log...");
             report = ProofReport.of(
                     config().name(), BackupLedger.read(access, filter), state, Secrets.NONE, Instant.now());

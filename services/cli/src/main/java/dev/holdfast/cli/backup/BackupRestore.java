@@ -1,35 +1,17 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.BackupException;
-import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cluster.config.Net;
-import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.backup.BackupTargetAccess;
-import dev.holdfast.operations.guest.FirstStart;
-import dev.holdfast.operations.imports.TargetNode;
-import dev.holdfast.operations.request.Operator;
-import dev.holdfast.operations.restore.Chosen;
-import dev.holdfast.operations.restore.DisasterRestore;
-import dev.holdfast.operations.restore.DisasterRestores;
-import dev.holdfast.operations.restore.InPlace;
-import dev.holdfast.operations.restore.LoggedCluster;
-import dev.holdfast.operations.restore.OldClusterQuestion;
-import dev.holdfast.operations.restore.RestoreAsNewGuest;
-import dev.holdfast.operations.restore.RestoreSite;
+import dev.holdfast.operations.restore.BackupFiles;
+import dev.holdfast.operations.restore.BackupFinder;
+import dev.holdfast.operations.restore.ClusterRestore;
 import dev.holdfast.operations.restore.ToFolder;
-import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -112,7 +94,7 @@ final class BackupRestore extends BackupReading {
     @Override
     public Integer call() {
         requireOneWay();
-        return attempt(() -> to == null ? intoCluster() : intoFolder());
+        return to == null ? operate(change, context -> BackupFinder.attempt(() -> intoCluster(context))) : BackupFinder.attempt(this::intoFolder);
     }
 
     private void requireOneWay() {
@@ -151,10 +133,10 @@ final class BackupRestore extends BackupReading {
         folder.requireUsable();
         try (BackupTargetAccess at = openToRead(guest)) {
             if (guest != null) {
-                folder.run(choose(at, guest, wish()), this::fetch, check).show(screen());
+                results().restored(folder.run(finder().choose(at, guest, wish()), BackupFiles.fetcher(progress()), check));
                 return ExitCode.OK;
             }
-            List<String> guests = guestsAt(at);
+            List<String> guests = BackupFinder.guestsAt(at);
             require(
                     guests.size() == 1,
                     guests.isEmpty() ? "the target has no backups" : "name one guest: " + String.join(", ", guests));
@@ -163,95 +145,25 @@ final class BackupRestore extends BackupReading {
         return intoFolder();
     }
 
-    private int intoCluster() throws BackupException, IOException, InterruptedException {
-        try (ClusterAccess access = access()) {
-            if (replace) {
-                requireSchemas(access);
-            }
-            readLog(access, guest);
-            StateReader reader = new StateReader(access);
-            GuestState present = guest == null
-                    ? null
-                    : reader.read().map(now -> now.state().guests().get(guest)).orElse(null);
-            TargetNode here = TargetNode.find(data(), node == null && replace ? nodeWithData(present) : node);
-            Operator operator = change.operator(access);
-            FirstStart start = new FirstStart(new OperationContext(operator, this::access, data(), progress()), here);
-            RestoreSite site = new RestoreSite(new LoggedCluster(reader, operator, start), config(), here, progress(), this::fetch);
-            try (BackupTargetAccess at = open(guest)) {
-                if (as != null) {
-                    new RestoreAsNewGuest(site, as, address, assignments)
-                            .run(choose(at, guest, wish()), check)
-                            .show(screen());
-                } else if (replace) {
-                    InPlace inPlace = new InPlace(site, guest, InPlace.Patience.USUAL);
-                    inPlace.run(choose(at, guest, inPlace.resuming(wish())), check)
-                            .show(screen());
-                } else {
-                    return bringBack(site, at);
-                }
+    private int intoCluster(OperationContext context) throws BackupException, IOException, InterruptedException {
+        ClusterRestore restore = new ClusterRestore(context, finder(), node, wish(), check);
+        if (as != null) {
+            results().restored(restore.beside(guest, as, address, assignments));
+        } else if (replace) {
+            results().restored(restore.inPlace(guest));
+        } else {
+            List<String> failed = restore.missing(
+                    guest, except, assignments, new OldClusterQuestion(oldClusterIsGone)::require, results());
+            if (!failed.isEmpty()) {
+                screen().progress("holdfast: not restored: " + String.join(", ", failed)
+                        + ". Fix the causes above, then run this command again");
+                return ExitCode.FAILED;
             }
         }
         return ExitCode.OK;
     }
 
-    /** A decision maker of the release before would not list the branch, and its journal would then replay differently. */
-    private void requireSchemas(ClusterAccess access) {
-        OperatorCommand sample =
-                new OperatorCommand("", "", "", Instant.EPOCH, new OperatorCommand.RequestBackup(guest));
-        if (!access.codecs().of(TopicCatalogue.OPERATOR_COMMANDS).carriesAllOf(sample)) {
-            throw Failure.failed(
-                    "the cluster still uses the previous release's schemas. When all nodes run this release, run "
-                            + "'./holdfast schemas register' and try again");
-        }
-    }
-
-    /** Null where this machine has one node only. */
-    private String nodeWithData(GuestState present) throws IOException {
-        if (present == null || present.lastWriter() == null || !(config().reach() instanceof Net)) {
-            return null;
-        }
-        for (String each : config().nodes()) {
-            if (InPlace.isUnfinished(TargetNode.find(data(), each), present)) {
-                return each;
-            }
-        }
-        return present.lastWriter().node();
-    }
-
-    private int bringBack(RestoreSite site, BackupTargetAccess at) throws BackupException, IOException, InterruptedException {
-        String target = at.target().name();
-        if (!TargetFile.namesOn(new NodeFolder(site.node().volumes().getParent()))
-                .contains(target)) {
-            screen().progress(
-                            "warning: node %s has no target %s, so backups cannot go on. Run './holdfast backup target set FILE'"
-                                    .formatted(site.node().name(), target));
-        }
-        DisasterRestores comebacks = new DisasterRestores(
-                new DisasterRestore(site, target, assignments),
-                screen(),
-                (name, wish) -> all ? chooseIn(at, name, wish) : choose(at, name, wish),
-                new OldClusterQuestion(oldClusterIsGone)::require);
-        if (!all) {
-            comebacks.one(guest, wish(), check);
-            return ExitCode.OK;
-        }
-        List<String> guests = guestsAt(at);
-        require(!guests.isEmpty(), "the target " + target + " has no backups");
-        except.forEach(name ->
-                require(guests.contains(name), "--except " + name + ": the target has " + String.join(", ", guests)));
-        return comebacks.all(
-                guests.stream().filter(name -> !except.contains(name)).toList(), wish(), check);
-    }
-
-    private void fetch(Chosen backup, Path folder) throws BackupException, InterruptedException {
-        screen().progress("Restoring " + backup.guest() + " into " + folder);
-        try (TransferProgress progress = new TransferProgress(screen())) {
-            backup.archive().restore(backup.contents(), folder, progress);
-        }
-        String[] devices = folder.toFile().list((_, name) -> name.endsWith(".zvol"));
-        if (devices != null && devices.length > 0) {
-            screen().progress("  warning: block devices come back as files: " + String.join(", ", devices)
-                    + ". Create each zvol again, and copy its file into it with dd.");
-        }
+    private RestoreLines results() {
+        return new RestoreLines(screen());
     }
 }

@@ -2,13 +2,11 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.thin.Space;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.backup.TargetFolder;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -30,7 +28,7 @@ final class BackupSpace extends Verb {
 
     @Override
     public Integer call() {
-        Path served = served(folder);
+        Path served = TargetFolder.served(folder);
         try {
             Space space = Space.note(served, Instant.now());
             screen().result(
@@ -40,28 +38,7 @@ final class BackupSpace extends Verb {
                                     .and("at", space.at()));
             return ExitCode.OK;
         } catch (IOException failed) {
-            throw failure(failed);
+            throw TargetFolder.failure(failed);
         }
-    }
-
-    /** The folder's real path. */
-    static Path served(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            throw Failure.badInput(
-                    folder + " is not a folder. Run this at the target, and name the folder that its server serves");
-        }
-        try {
-            return folder.toRealPath();
-        } catch (IOException failed) {
-            throw failure(failed);
-        }
-    }
-
-    static Failure failure(IOException cause) {
-        return Failure.failed(
-                cause instanceof AccessDeniedException denied
-                        ? "no permission for " + denied.getFile() + ". Run this as root"
-                        : "cannot use the target's files: " + cause.getMessage(),
-                cause);
     }
 }

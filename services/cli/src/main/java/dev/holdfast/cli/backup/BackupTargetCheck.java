@@ -3,6 +3,8 @@ package dev.holdfast.cli.backup;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.operations.backup.BackupTargetNodes;
+import dev.holdfast.operations.backup.BackupTargetReport;
+import dev.holdfast.operations.backup.BackupTargetSetup;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ final class BackupTargetCheck extends Verb {
         try (BackupTargetAccess access =
                 from != null ? BackupTargetAccess.ofFile(from) : BackupTargetAccess.installed(data(), name)) {
             BackupTargetReport report =
-                    BackupTargetReport.of(access, BackupTargetReport.reach(access, screen()), screen());
+                    new BackupTargetSetup(progress()).check(access);
             List<String> others =
                     from != null ? List.of() : BackupTargetNodes.in(data()).without(access.target());
             String warning = others.isEmpty()

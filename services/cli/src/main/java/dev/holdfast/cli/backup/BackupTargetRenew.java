@@ -1,10 +1,9 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.backup.BackupTargetAccess;
+import dev.holdfast.operations.backup.BackupTargetSetup;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,13 +28,7 @@ final class BackupTargetRenew extends Verb {
     @Override
     public Integer call() {
         try (BackupTargetAccess access = BackupTargetAccess.installed(data(), name)) {
-            BackupTargetReport.reach(access, screen());
-            Catalogue catalogue = new Catalogue(access.target().with(BackupTargetReport.BRIEF), access.work());
-            if (!access.call(() -> catalogue.renew(guest))) {
-                throw Failure.failed(
-                        "target " + access.target() + " still has the repository of " + guest + ". Nothing was changed."
-                                + " To give it up, move its folder away at the target and repeat this command");
-            }
+            new BackupTargetSetup(progress()).renew(access, guest);
             screen().result(
                             "Target " + access.target() + " has a new repository for " + guest
                                     + ". Make its first backup: ./holdfast backup now " + guest,

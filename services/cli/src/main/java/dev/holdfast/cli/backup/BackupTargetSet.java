@@ -1,19 +1,11 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.alerts.ReceiversFile;
-import dev.holdfast.backup.BackupException;
-import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.core.backup.TargetFacts;
-import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.operations.backup.BackupTargetNodes;
-import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.backup.BackupTargetSetup;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -34,9 +26,6 @@ import picocli.CommandLine.Parameters;
         footer = "  ./holdfast backup target set vault.yaml")
 final class BackupTargetSet extends Verb {
 
-    private static final String KEEP =
-            "Keep this password outside the cluster. Without it nobody can read the backups, you included.";
-
     @Parameters(paramLabel = "FILE", description = "Address and password of the target.")
     private Path file;
 
@@ -53,70 +42,15 @@ final class BackupTargetSet extends Verb {
 
     @Override
     public Integer call() {
-        Target target = read();
-        ClusterConfig config = config();
-        Path folders = isAnywhere() || NodeHere.find().isEmpty() ? data() : NodeHere.FOLDERS;
-        BackupTargetNodes nodes =
-                new BackupTargetNodes(ReceiversFile.onThisMachine(config, new ClusterFolder(folders)).values().stream()
-                        .map(ReceiversFile::node)
-                        .toList());
-        List<Target> before = nodes.installed().stream()
-                .filter(each -> each.target() != null && each.name().equals(target.name()))
-                .map(BackupTargetNodes.Installed::target)
-                .toList();
-        try (BackupTargetAccess access = BackupTargetAccess.of(target)) {
-            TargetFacts facts = BackupTargetReport.reach(access, screen());
-            boolean created = prepare(access, before);
-            BackupTargetReport report = BackupTargetReport.of(access, facts, screen());
-            nodes.install(target);
-            List<String> elsewhere = config.nodes().stream()
-                    .filter(node -> !nodes.names().contains(node))
-                    .toList();
-            screen().result(
-                            report.text(Instant.now()) + "\n" + installation(target, nodes, elsewhere),
-                            report.fields()
-                                    .and("created", created)
-                                    .and("installed", nodes.names())
-                                    .and("elsewhere", elsewhere));
-            return ExitCode.OK;
-        }
-    }
-
-    private Target read() {
-        try {
-            return TargetFile.read(file, name);
-        } catch (BackupException mistake) {
-            throw Failure.badInput(mistake.getMessage());
-        }
-    }
-
-    /** Returns whether the catalogue was made. */
-    private boolean prepare(BackupTargetAccess access, List<Target> before) {
-        Target target = access.target();
-        Catalogue catalogue = new Catalogue(target.with(BackupTargetReport.BRIEF), access.work());
-        boolean isEmpty = !access.call(catalogue::exists);
-        if (!isEmpty) {
-            access.call(catalogue::guests);
-        }
-        if (!force && isEmpty && before.stream().anyMatch(old -> old.place().equals(target.place()))) {
-            throw Failure.failed(
-                    "target " + target + " was set up before, but is empty now. Check that its disk is mounted."
-                            + " If its backups are lost for good, repeat the command with --force");
-        }
-        if (!force && before.stream().anyMatch(old -> !old.password().equals(target.password()))) {
-            throw Failure.failed(
-                    "target " + target + " is installed with another password, which older backups may need."
-                            + " Keep a copy of backup/targets/" + target
-                            + ".yaml from a node's folder, then repeat the command with --force");
-        }
-        if (isEmpty) {
-            screen().progress("The target is empty. Preparing it ...");
-        }
-        boolean created = isEmpty && access.call(catalogue::create);
-        if (created) {
-            screen().progress(KEEP);
-        }
-        return created;
+        Target target = BackupTargetSetup.read(file, name);
+        BackupTargetSetup.Installed done = new BackupTargetSetup(progress()).install(target, config(), nodesHere(), force);
+        screen().result(
+                done.report().text(Instant.now()) + "\n" + installation(target, done.nodes(), done.elsewhere()),
+                done.report().fields()
+                        .and("created", done.created())
+                        .and("installed", done.nodes().names())
+                        .and("elsewhere", done.elsewhere()));
+        return ExitCode.OK;
     }
 
     private static String installation(Target target, BackupTargetNodes nodes, List<String> elsewhere) {

@@ -1,26 +1,15 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.backup.BackupException;
-import dev.holdfast.backup.remote.TargetFile;
-import dev.holdfast.backup.thin.Known;
 import dev.holdfast.backup.thin.Thinned;
 import dev.holdfast.backup.thin.Thinned.Outcome;
-import dev.holdfast.backup.thin.Thinning;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.operations.backup.KnownBackups;
+import dev.holdfast.operations.backup.TargetFolder;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
-import dev.holdfast.view.backup.BackupLedger;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -95,75 +84,11 @@ final class BackupThin extends Verb {
 
     @Override
     public Integer call() throws InterruptedException {
-        Path served = BackupSpace.served(folder);
-        try {
-            requireOutside(served);
-            List<String> guests = Thinning.guests(served);
-            requireAmong(guests, "--accept-shorter-keep", acceptShorter);
-            requireAmong(guests, "--remove-unknown", removeUnknown);
-            if (Files.isRegularFile(served.resolve("config"))) {
-                throw Failure.badInput(folder + " is one guest's repository. Name the folder above it");
-            }
-            Thinning.Settings settings = new Thinning.Settings(
-                    served,
-                    password(),
-                    state,
-                    check,
-                    acceptShorter,
-                    removeUnknown,
-                    patience,
-                    Thinning.DEFAULT_RESERVE_BYTES);
-            List<Thinned> results = new Thinning(settings, Clock.systemUTC(), screen()::progress).run(known());
-            new ThinnedText(screen()).print(results);
-            boolean troubled =
-                    results.stream().anyMatch(it -> it.outcome() == Outcome.FAILED || it.outcome() == Outcome.REFUSED);
-            return troubled ? ExitCode.FAILED : ExitCode.OK;
-        } catch (IOException failed) {
-            throw BackupSpace.failure(failed);
-        }
-    }
-
-    private Map<String, Known> known() {
-        if (known != null) {
-            return KnownBackups.in(known);
-        }
-        try {
-            screen().progress("Asking the cluster for its backups ...");
-            Map<String, Known> all = new HashMap<>();
-            BackupLedger.inParts(access(), BackupLedger.Filter.ALL, part -> all.putAll(KnownBackups.of(part)));
-            return all;
-        } catch (Failure noLog) {
-            screen().progress(
-                            "Nothing was removed: thinning needs the cluster's log. Name the cluster with --data, or give --known FILE.");
-            throw noLog;
-        }
-    }
-
-    private String password() {
-        try {
-            return TargetFile.read(target).password();
-        } catch (BackupException unusable) {
-            throw Failure.badInput("--target: " + unusable.getMessage());
-        }
-    }
-
-    /** Clients may write anywhere in the served folder. */
-    private void requireOutside(Path served) throws IOException {
-        Path existing = state.toAbsolutePath().normalize();
-        while (!Files.exists(existing)) {
-            existing = existing.getParent();
-        }
-        if (existing.toRealPath().startsWith(served)) {
-            throw Failure.badInput("--state " + state + ": must be outside " + folder + ", where the nodes can write");
-        }
-    }
-
-    private void requireAmong(List<String> guests, String option, Set<String> named) {
-        for (String guest : named) {
-            if (!guests.contains(guest)) {
-                throw Failure.badInput(option + " " + guest + ": " + folder + " has no such guest. It has: "
-                        + (guests.isEmpty() ? "none" : String.join(", ", guests)));
-            }
-        }
+        TargetFolder.ThinOptions options = new TargetFolder.ThinOptions(target, state, check, acceptShorter, removeUnknown, patience);
+        List<Thinned> results = new TargetFolder(folder, progress()).thin(options, known, this::access);
+        new ThinnedText(screen()).print(results);
+        boolean troubled =
+                results.stream().anyMatch(it -> it.outcome() == Outcome.FAILED || it.outcome() == Outcome.REFUSED);
+        return troubled ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.archive.Archive;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.operations.backup.BackupListing;
 import dev.holdfast.view.backup.BackupLedger.Entry;
 import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.output.Screen;
@@ -32,12 +33,14 @@ class BackupTableTest {
     }
 
     /** The log knows the backups of days 1 and 2 of each guest. */
-    private void show(OutputFormat format, boolean all, BackupTable.Targets targets, String... guests)
+    private void show(OutputFormat format, boolean all, BackupListing.Targets targets, String... guests)
             throws InterruptedException {
         Screen screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
-        BackupTable table = new BackupTable(screen, BEGIN.plus(Duration.ofDays(5)), targets, patience, all);
+        BackupTable printed = new BackupTable(screen, BEGIN.plus(Duration.ofDays(5)));
+        BackupListing table = new BackupListing(targets, patience, all, printed::print, screen::progress);
         for (String guest : guests) {
             table.show(
+                    guest,
                     guest,
                     Stream.of(listed(1), listed(2))
                             .map(one -> new Entry(

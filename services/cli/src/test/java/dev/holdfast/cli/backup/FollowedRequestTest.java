@@ -64,6 +64,7 @@ class FollowedRequestTest {
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
+    private Screen screen;
     private final FollowedRequest request = request(OutputFormat.TEXT);
 
     @Test
@@ -74,7 +75,7 @@ class FollowedRequestTest {
         request.take(new BackupReport.BackupUnderWay("web", "c", FIRST, 6, new BackupProgress("restoring", 0, 0)));
         request.take(new BackupEvent.BackupFiled("db", 5, "mine", BACKUP, new TargetFacts(false, null, null)));
 
-        assertThat(request.show()).isZero();
+        assertThat(show(request)).isZero();
         assertThat(err.toString())
                 .containsSubsequence(
                         "Waiting: only its own", "Node b backs up db to vault.", "Node b: reading", "(50 %)")
@@ -90,7 +91,7 @@ class FollowedRequestTest {
         request.take(new BackupEvent.BackupRequestGivenUp("db", "theirs", "too late"));
 
         assertThat(request.isOver()).isFalse();
-        assertThat(request.show()).isEqualTo(1);
+        assertThat(show(request)).isEqualTo(1);
         assertThat(err.toString()).contains("Waiting: node b first backs up db", "No result yet");
     }
 
@@ -124,7 +125,7 @@ class FollowedRequestTest {
             Proof receipt = new Proof(verdict, "3f9a", "vault", "c", AT, AT, 9, took, took, "HTTP 200");
             proof.take(new BackupEvent.ProofFiled("db", 5, "mine", receipt));
 
-            assertThat(proof.show()).isEqualTo(verdict == Proof.Verdict.PROVEN ? 0 : 1);
+            assertThat(show(proof)).isEqualTo(verdict == Proof.Verdict.PROVEN ? 0 : 1);
         }
         assertThat(out.toString().lines())
                 .anyMatch(line -> line.matches(" +probe +HTTP 200"))
@@ -139,7 +140,7 @@ class FollowedRequestTest {
                     new Proof(Proof.Verdict.FAILED, "3f9a", "vault", "c", AT, AT, 9, null, null, "bad AB12-CD34-EF56");
             proof.take(new BackupEvent.ProofFiled("db", 5, "mine", receipt));
             proof.see(guest(null, null, null));
-            proof.show();
+            show(proof);
         }
 
         assertThat(out.toString()).contains("bad (masked)").doesNotContain("AB12");
@@ -159,7 +160,7 @@ class FollowedRequestTest {
         json.take(new BackupEvent.BackupFailureFiled(
                 "db", 5, "mine", new BackupFailure(BackupFailure.Kind.FULL, "b", "it is full", AT)));
 
-        assertThat(json.show()).isEqualTo(1);
+        assertThat(show(json)).isEqualTo(1);
         assertThat(out.toString().lines())
                 .singleElement()
                 .asString()
@@ -175,7 +176,7 @@ class FollowedRequestTest {
         other.see(null);
         other.see(null);
 
-        assertThat(List.of(request.show(), other.show())).containsOnly(1);
+        assertThat(List.of(show(request), show(other))).containsOnly(1);
         assertThat(err.toString())
                 .containsSubsequence("given up: it waited too long", "given up: the guest was removed");
     }
@@ -188,7 +189,13 @@ class FollowedRequestTest {
     }
 
     private FollowedRequest request(OutputFormat format) {
-        return new FollowedRequest("db", "mine", new Screen(new PrintWriter(out), new PrintWriter(err), format));
+        screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
+        return new FollowedRequest("db", "mine", screen::progress);
+    }
+
+    /** In the format of the request that was made last. */
+    private int show(FollowedRequest followed) {
+        return new RequestResult("db", followed.secrets(), screen).show(followed.end());
     }
 
     private static BackupOrder order(long number, String command) {

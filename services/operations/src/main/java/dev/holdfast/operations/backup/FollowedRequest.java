@@ -1,19 +1,25 @@
 package dev.holdfast.operations.backup;
 
 import dev.holdfast.cluster.security.Secrets;
-import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.Backups;
-import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.backup.BackupFields;
+import dev.holdfast.encoding.Received;
+import dev.holdfast.operations.OperationContext;
+import dev.holdfast.operations.request.Operator;
+import dev.holdfast.operations.request.RequestRefused;
+import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.backup.BackupText;
-import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Screen;
-import java.util.Locale;
+import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateReader;
+import dev.holdfast.view.read.TopicTail;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What becomes of one request for a backup or a proof. Only a decision ends it, never a node's own report. */
 public final class FollowedRequest {
@@ -21,9 +27,14 @@ public final class FollowedRequest {
     /** Nodes report every 2 s. Within one step every so many reports are shown. */
     private static final int SHOWN_EVERY = 3;
 
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    /** The state shows what no event says again, and reading it notices a log that does not answer. */
+    private static final Duration STATE_EVERY = Duration.ofSeconds(15);
+
     private final String guest;
     private final String command;
-    private final Screen screen;
+    private final Consumer<String> progress;
     private BackupEvent end;
     private long order = -1;
     private String step;
@@ -32,10 +43,63 @@ public final class FollowedRequest {
     private String said;
     private Secrets secrets = Secrets.NONE;
 
-    public FollowedRequest(String guest, String command, Screen screen) {
+    public FollowedRequest(String guest, String command, Consumer<String> progress) {
         this.guest = guest;
         this.command = command;
-        this.screen = screen;
+        this.progress = progress;
+    }
+
+    /**
+     * Asks, and follows the request to its end.
+     *
+     * @param limit how long to wait; null for no limit. The work goes on after that
+     * @throws RequestRefused if the cluster refuses it
+     */
+    public static FollowedRequest ask(OperationContext context, OperatorCommand.Request request, Duration limit) {
+        try (TopicTail tail = context.access().follow(TopicCatalogue.CLUSTER_EVENTS, TopicCatalogue.REPLICA_REPORTS)) {
+            tail.fromEnd();
+            Operator.Answer answer = context.operator().ask(request).orRefused();
+            context.say("Requested. Ctrl-C ends the waiting, not the work.");
+            FollowedRequest followed = new FollowedRequest(request.target(), answer.id(), context.progress());
+            followed.await(tail, new StateReader(context.access()), limit);
+            return followed;
+        }
+    }
+
+    private void await(TopicTail tail, StateReader states, Duration limit) {
+        long begun = System.nanoTime();
+        long stateDue = begun;
+        while (!isOver() && (limit == null || Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) < 0)) {
+            if (System.nanoTime() - stateDue >= 0) {
+                Optional<PresentState> present = states.read();
+                // The event that ended the request must be read before a state that lacks the request.
+                tail.readToEnd(this::receive);
+                present.ifPresent(read -> see(read.state().guests().get(guest)));
+                stateDue = System.nanoTime() + STATE_EVERY.toNanos();
+            } else {
+                tail.poll(POLL).forEach(this::receive);
+            }
+        }
+    }
+
+    private void receive(Received received) {
+        if (received instanceof Received.Message message) {
+            if (message.body() instanceof Decision decision && decision.event() instanceof BackupEvent event) {
+                take(event);
+            } else if (message.body() instanceof BackupReport.BackupUnderWay report) {
+                take(report);
+            }
+        }
+    }
+
+    /** The event that ended the request; null while it stands. */
+    public BackupEvent end() {
+        return end;
+    }
+
+    /** The guest's secrets, which must be masked in that event's texts. */
+    public Secrets secrets() {
+        return secrets;
     }
 
     public boolean isOver() {
@@ -127,60 +191,7 @@ public final class FollowedRequest {
     private void say(String text) {
         if (!text.equals(said)) {
             said = text;
-            screen.progress(secrets.masked(text));
+            progress.accept(secrets.masked(text));
         }
-    }
-
-    /** Prints what came of it so far, and returns the exit code. */
-    public int show() {
-        return switch (end) {
-            case BackupEvent.BackupFiled filed -> made(filed);
-            case BackupEvent.BackupFailureFiled filed ->
-                failed(
-                        BackupText.failed(guest, filed.failure()),
-                        BackupFields.of(guest, filed.failure()).and("result", "failed"));
-            case BackupEvent.ProofFiled filed -> receipt(filed.proof());
-            case BackupEvent.BackupRequestGivenUp givenUp -> {
-                String reason = secrets.masked(givenUp.reason());
-                Fields fields = Fields.of("guest", guest).and("reason", reason).and("result", "given_up");
-                yield failed("The request was given up: " + reason, fields);
-            }
-            case null, default ->
-                failed(
-                        "No result yet, and the request stands. Follow it with: ./holdfast status",
-                        Fields.of("guest", guest).and("result", "pending"));
-        };
-    }
-
-    private int made(BackupEvent.BackupFiled filed) {
-        Backup backup = filed.backup();
-        screen.result(
-                BackupText.made(guest, backup) + " Its data is " + BackupText.age(backup.dataAt(), backup.at())
-                        + " old.",
-                BackupFields.of(guest, backup).and("result", "made"));
-        screen.progress("This backup is not proven yet. Test it with: ./holdfast backup prove " + guest);
-        if (filed.target() != null && !filed.target().refusesDeletion()) {
-            screen.progress("Warning: " + backup.target()
-                    + " lets nodes delete backups. See: ./holdfast backup target check " + backup.target());
-        }
-        return ExitCode.OK;
-    }
-
-    private int receipt(Proof proof) {
-        screen.result(
-                secrets.masked(String.join("\n", BackupText.receipt(guest, proof))),
-                BackupFields.of(guest, proof)
-                        .and("detail", secrets.masked(proof.detail()))
-                        .and("result", proof.verdict().name().toLowerCase(Locale.ROOT)));
-        return proof.verdict() == Proof.Verdict.PROVEN ? ExitCode.OK : ExitCode.FAILED;
-    }
-
-    private int failed(String sentence, Fields fields) {
-        if (screen.isJson()) {
-            screen.result(sentence, fields);
-        } else {
-            screen.progress("holdfast: " + sentence);
-        }
-        return ExitCode.FAILED;
     }
 }

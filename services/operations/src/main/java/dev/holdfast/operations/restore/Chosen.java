@@ -5,10 +5,10 @@ import dev.holdfast.backup.archive.Archive;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The backup of a guest that a command works with. */
 public record Chosen(String guest, Archive archive, Archive.Contents contents, Choice choice) {
@@ -21,15 +21,15 @@ public record Chosen(String guest, Archive archive, Archive.Contents contents, C
     }
 
     /** Says which it is and how old its data is. */
-    public Chosen tell(Screen screen) {
-        screen.progress("%s: backup %s, data from %s (%s old), %s"
+    public Chosen tell(Consumer<String> progress) {
+        progress.accept("%s: backup %s, data from %s (%s old), %s"
                 .formatted(
                         guest,
                         shortId(),
                         BackupText.time(contents.dataAt()),
                         BackupText.age(contents.dataAt(), Instant.now()),
                         Size.of(contents.bytes())));
-        choice.notes().forEach(note -> screen.progress("  warning: " + note));
+        choice.notes().forEach(note -> progress.accept("  warning: " + note));
         return this;
     }
 

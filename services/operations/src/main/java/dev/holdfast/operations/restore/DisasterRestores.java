@@ -1,11 +1,8 @@
 package dev.holdfast.operations.restore;
 
 import dev.holdfast.backup.BackupException;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Reason;
-import dev.holdfast.view.output.Screen;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +13,20 @@ import java.util.function.Consumer;
 public final class DisasterRestores {
 
     private final DisasterRestore comeback;
-    private final Screen screen;
+    private final Results results;
     private final Chooser chooser;
     private final Consumer<List<String>> question;
     private final List<String> failed = new ArrayList<>();
+
+    /** Hears of each guest as soon as its restore has ended. */
+    public interface Results {
+        void restored(RestoreResult result);
+
+        /** The cluster has it already. */
+        void exists(String guest);
+
+        void failed(String guest, String reason);
+    }
 
     /** Finds a guest's backup. */
     @FunctionalInterface
@@ -33,9 +40,9 @@ public final class DisasterRestores {
     }
 
     /** The question gets the names of the old clusters, and throws unless they are gone. */
-    public DisasterRestores(DisasterRestore comeback, Screen screen, Chooser chooser, Consumer<List<String>> question) {
+    public DisasterRestores(DisasterRestore comeback, Results results, Chooser chooser, Consumer<List<String>> question) {
         this.comeback = comeback;
-        this.screen = screen;
+        this.results = results;
         this.chooser = chooser;
         this.question = question;
     }
@@ -51,8 +58,8 @@ public final class DisasterRestores {
         carryOut(plan, check);
     }
 
-    /** By their repositories. Those that the cluster has already are left alone. Returns the exit code. */
-    public int all(List<String> guests, Choice.Wish wish, boolean check) throws InterruptedException {
+    /** By their repositories. Those that the cluster has already are left alone. Returns those that failed. */
+    public List<String> all(List<String> guests, Choice.Wish wish, boolean check) throws InterruptedException {
         List<DisasterRestore.Plan> plans = new ArrayList<>();
         for (String guest : guests) {
             attempt(guest, () -> {
@@ -60,9 +67,7 @@ public final class DisasterRestores {
                 if (taken.isPresent()) {
                     plans.add(comeback.plan(chooser.choose(guest, taken.get())));
                 } else {
-                    screen.result(
-                            guest + " exists, and is left as it is.",
-                            Fields.of("guest", guest).and("result", "exists"));
+                    results.exists(guest);
                 }
             });
         }
@@ -70,12 +75,7 @@ public final class DisasterRestores {
         for (DisasterRestore.Plan plan : plans) {
             attempt(plan.spec().name(), () -> carryOut(plan, check));
         }
-        if (failed.isEmpty()) {
-            return ExitCode.OK;
-        }
-        screen.progress("holdfast: not restored: " + String.join(", ", failed)
-                + ". Fix the causes above, then run this command again");
-        return ExitCode.FAILED;
+        return failed;
     }
 
     private void confirm(List<DisasterRestore.Plan> plans, boolean check) {
@@ -86,7 +86,7 @@ public final class DisasterRestores {
     }
 
     private void carryOut(DisasterRestore.Plan plan, boolean check) throws BackupException, IOException, InterruptedException {
-        (check ? comeback.planned(plan) : comeback.run(plan)).show(screen);
+        results.restored(check ? comeback.planned(plan) : comeback.run(plan));
     }
 
     private void attempt(String guest, Step step) throws InterruptedException {
@@ -101,8 +101,6 @@ public final class DisasterRestores {
 
     private void fail(String guest, String reason) {
         failed.add(guest);
-        screen.result(
-                guest + " FAILED: " + reason,
-                Fields.of("guest", guest).and("result", "failed").and("reason", reason));
+        results.failed(guest, reason);
     }
 }

@@ -8,7 +8,7 @@ import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.StateReader;
 
 /** A cluster that is reached through its log. */
-public record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements RestoreCluster {
+record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements RestoreCluster {
 
     @Override
     public ClusterState state() {

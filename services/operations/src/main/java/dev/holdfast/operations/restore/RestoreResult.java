@@ -1,7 +1,6 @@
 package dev.holdfast.operations.restore;
 
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Screen;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,10 +31,5 @@ public record RestoreResult(Result result, Chosen backup, String guest, String n
                         "notes",
                         Stream.concat(backup.choice().notes().stream(), notes.stream())
                                 .toList());
-    }
-
-    public void show(Screen screen) {
-        notes.forEach(note -> screen.progress("  note: " + note));
-        screen.result(sentence, fields());
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
-import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,7 +40,7 @@ class DisasterRestoreTest {
     private DisasterRestores comebacks(boolean confirmed, Map<String, GuestSpec> saved) {
         return new DisasterRestores(
                 new DisasterRestore(cluster.site(), "safe", List.of(), place -> answering.contains(place.host())),
-                cluster.screen(),
+                new Told(),
                 (guest, wish) ->
                         SmallCluster.backup(wish.id() == null ? "id" + cluster.fetches : wish.id(), saved.get(guest)),
                 clusters -> {
@@ -57,7 +56,7 @@ class DisasterRestoreTest {
 
         assertThat(comebacks(true, Map.of("shop", saved)).all(List.of("shop"), NEWEST, false))
                 .as("" + cluster.said)
-                .isEqualTo(ExitCode.OK);
+                .isEmpty();
 
         GuestSpec spec = cluster.guest("shop").orElseThrow().spec();
         assertThat(cluster.row("shop")).hasContent("id0");
@@ -116,11 +115,11 @@ class DisasterRestoreTest {
                 "name: lab\ncommand: [/bin/lab]\nport: 80\nprobe: {kind: tcp}\nenvironment: {P: 'secret-file:" + folder
                         + "/none'}");
 
-        int code = comebacks(true, Map.of("shop", SHOP, "lab", lab)).all(List.of("lab", "shop"), NEWEST, false);
+        List<String> failed = comebacks(true, Map.of("shop", SHOP, "lab", lab)).all(List.of("lab", "shop"), NEWEST, false);
 
-        assertThat(code).isEqualTo(ExitCode.FAILED);
+        assertThat(failed).containsExactly("lab");
         assertThat(cluster.said.toString())
-                .contains("lab reads passwords from " + folder + "/none", "not restored: lab");
+                .contains("lab reads passwords from " + folder + "/none", "lab FAILED");
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
     }
 
@@ -140,5 +139,24 @@ class DisasterRestoreTest {
             assertThat(OldCluster.connects(place)).isTrue();
         }
         assertThat(OldCluster.connects(place)).isFalse();
+    }
+
+    /** Keeps the results with what else was said. */
+    private final class Told implements DisasterRestores.Results {
+        @Override
+        public void restored(RestoreResult result) {
+            result.notes().forEach(cluster::say);
+            cluster.say(result.sentence());
+        }
+
+        @Override
+        public void exists(String guest) {
+            cluster.say(guest + " exists");
+        }
+
+        @Override
+        public void failed(String guest, String reason) {
+            cluster.say(guest + " FAILED: " + reason);
+        }
     }
 }

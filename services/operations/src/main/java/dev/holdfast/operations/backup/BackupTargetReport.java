@@ -1,31 +1,30 @@
-package dev.holdfast.cli.backup;
+package dev.holdfast.operations.backup;
 
 import dev.holdfast.backup.remote.Catalogue;
 import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetServer;
 import dev.holdfast.core.backup.TargetFacts;
-import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What a target that was reached, opened and written to says of itself. */
-record BackupTargetReport(Target target, TargetFacts facts, List<String> guests) {
+public record BackupTargetReport(Target target, TargetFacts facts, List<String> guests) {
 
     /** These requests are small, and a person waits for them. */
     static final RunOptions BRIEF =
             RunOptions.PERSON.withLimits(Duration.ofSeconds(30), Duration.ofSeconds(3), Duration.ofSeconds(5));
 
     /** Needs the catalogue. */
-    static BackupTargetReport of(BackupTargetAccess access, TargetFacts facts, Screen screen) {
+    static BackupTargetReport of(BackupTargetAccess access, TargetFacts facts, Consumer<String> progress) {
         Catalogue catalogue = new Catalogue(access.target().with(BRIEF), access.work());
-        screen.progress("Reading and writing there ...");
+        progress.accept("Reading and writing there ...");
         return access.call(() -> {
             List<String> guests = catalogue.guests();
             catalogue.tryWriting();
@@ -33,13 +32,13 @@ record BackupTargetReport(Target target, TargetFacts facts, List<String> guests)
         });
     }
 
-    static TargetFacts reach(BackupTargetAccess access, Screen screen) {
-        screen.progress(
+    static TargetFacts reach(BackupTargetAccess access, Consumer<String> progress) {
+        progress.accept(
                 "Asking target " + access.target() + " at " + access.target().place() + " ...");
         return access.call(() -> TargetServer.facts(access.target().with(BRIEF)));
     }
 
-    String text(Instant now) {
+    public String text(Instant now) {
         List<String> lines = new ArrayList<>();
         lines.add("Target " + target + " answers, the password opens it, and writing works.");
         lines.add(
@@ -56,7 +55,7 @@ record BackupTargetReport(Target target, TargetFacts facts, List<String> guests)
         return String.join("\n", lines);
     }
 
-    Fields fields() {
+    public Fields fields() {
         return Fields.of("name", target.name())
                 .and("address", target.place())
                 .and("refusesDeletion", facts.refusesDeletion())

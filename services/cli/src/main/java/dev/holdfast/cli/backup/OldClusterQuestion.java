@@ -1,4 +1,4 @@
-package dev.holdfast.operations.restore;
+package dev.holdfast.cli.backup;
 
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.view.Failure;
@@ -10,10 +10,10 @@ import java.util.List;
  *
  * @param confirmed whether the command line has said so
  */
-public record OldClusterQuestion(boolean confirmed) {
+record OldClusterQuestion(boolean confirmed) {
 
     /** Returns only if the answer is yes. */
-    public void require(List<String> clusters) {
+    void require(List<String> clusters) {
         if (confirmed) {
             return;
         }
