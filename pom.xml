@@ -14,11 +14,11 @@
     <module>schemas</module>
     <module>services/core</module>
     <module>services/encoding</module>
+    <module>services/spec</module>
     <module>services/audit</module>
     <module>services/messaging</module>
     <module>lab/simulator</module>
     <module>services/host</module>
-    <module>services/spec</module>
     <module>services/storage</module>
     <module>services/qemu</module>
     <module>services/probe</module>

@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-spec</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-host</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cluster</artifactId></dependency>
     <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>

@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-spec</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-encoding</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

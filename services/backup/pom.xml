@@ -25,7 +25,6 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-qemu</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-probe</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -18,11 +18,9 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.OperatorCommand;
@@ -59,7 +57,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -394,19 +391,34 @@ final class TestCluster implements AutoCloseable {
 
     private void declareDatabase(Duration interval, RestartPolicy restart) {
         String address = machines.guestAddress();
-        GuestSpec spec = new GuestSpec(
-                database,
-                List.of("${java}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx96m",
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, database)
+                .set(GuestSpec::command, List.of("${java}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx96m",
                         "--enable-native-access=ALL-UNNAMED", "-cp", machines.classPathOfGuests(),
                         DatabaseGuest.class.getName(), "--volume=${volume}", "--address=${address}", "--port=${port}",
-                        "--evidence=" + machines.evidenceSeenByGuests(), "--guest=${guest}", "--node=${node}", "--epoch=${epoch}"),
-                Map.of(), machines.config().datasetOf(machines.config().nodes().getFirst()).isPresent()
-                        ? VolumeKind.ZFS : VolumeKind.DIRECTORY,
-                address, PORT,
-                new ProbeSpec.Sql(DatabaseGuest.url("${address}", PORT), "shop", "shop", "VALUES 1",
-                        new ProbeTiming(Duration.ofSeconds(1), Duration.ofSeconds(5), 5, Duration.ofMinutes(1))),
-                restart, new ReplicationPolicy(interval, Duration.ofSeconds(1), 3), null,
-                RequestedState.STARTED, NodeRules.ANY, Duration.ofSeconds(10), DrillPolicy.PULL, null, null, null, null);
+                        "--evidence=" + machines.evidenceSeenByGuests(), "--guest=${guest}", "--node=${node}", "--epoch=${epoch}"))
+                .set(GuestSpec::volume, machines.config().datasetOf(machines.config().nodes().getFirst()).isPresent()
+                        ? VolumeKind.ZFS : VolumeKind.DIRECTORY)
+                .set(GuestSpec::address, address)
+                .set(GuestSpec::port, PORT)
+                .set(GuestSpec::probe, ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, DatabaseGuest.url("${address}", PORT))
+                        .set(ProbeSpec.Sql::user, "shop")
+                        .set(ProbeSpec.Sql::password, "shop")
+                        .set(ProbeSpec.Sql::query, "VALUES 1")
+                        .set(ProbeSpec.Sql::timing, ProbeTiming.builder()
+                        .set(ProbeTiming::timeout, Duration.ofSeconds(5))
+                        .set(ProbeTiming::failuresBeforeDown, 5)
+                        .build())
+                        .build())
+                .set(GuestSpec::restart, restart)
+                .set(GuestSpec::replication, ReplicationPolicy.builder()
+                        .set(ReplicationPolicy::interval, interval)
+                        .set(ReplicationPolicy::maxPause, Duration.ofSeconds(1))
+                        .build())
+                .set(GuestSpec::stopGrace, Duration.ofSeconds(10))
+                .set(GuestSpec::drill, DrillPolicy.PULL)
+                .build();
         Operator.Answer answer =
                 new Operator(access, "tester", "end-to-end test", Duration.ofSeconds(30)).declare(spec);
         assertThat(answer.accepted()).as(answer.text()).isTrue();

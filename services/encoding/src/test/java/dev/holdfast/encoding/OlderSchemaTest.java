@@ -3,20 +3,14 @@ package dev.holdfast.encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.RunAs;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OlderSchemaTest {
@@ -26,7 +20,7 @@ class OlderSchemaTest {
     @Test
     void targetsAreNotWrittenBeforeTheirSchemaIsInForce() {
         GuestSpecChange onTwo =
-                change(spec(new ProbeSpec.Tcp(ProbeTiming.DEFAULT), ReplicationPolicy.DEFAULT.withTargets(List.of("a", "b"))));
+                change(spec(ProbeSpec.Tcp.DEFAULT, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::targets, List.of("a", "b"))));
 
         assertThat(codec(RegisteredSchemas.ofFirstRelease(CATALOGUE)).carriesAllOf(onTwo)).isFalse();
         assertThat(codec(RegisteredSchemas.byContent(CATALOGUE, 1)).carriesAllOf(onTwo)).isTrue();
@@ -34,9 +28,11 @@ class OlderSchemaTest {
 
     @Test
     void whatTheSchemaInForceWouldLeaveOutIsNoticedBeforeItIsWritten() {
-        GuestSpec plain = spec(new ProbeSpec.Tcp(ProbeTiming.DEFAULT));
-        GuestSpec asUser = plain.running(new RunAs("postgres", null), null, null);
-        GuestSpec probed = spec(new ProbeSpec.Command(List.of("pg_isready"), ProbeTiming.DEFAULT));
+        GuestSpec plain = spec(ProbeSpec.Tcp.DEFAULT);
+        GuestSpec asUser = plain.with(GuestSpec::runAs, RunAs.builder().set(RunAs::user, "postgres").build());
+        GuestSpec probed = spec(ProbeSpec.Command.builder()
+                .set(ProbeSpec.Command::command, List.of("pg_isready"))
+                .build());
         ValueCodec older = codec(RegisteredSchemas.ofFirstRelease(CATALOGUE));
         ValueCodec newest = codec(RegisteredSchemas.byContent(CATALOGUE, 1));
 
@@ -59,8 +55,12 @@ class OlderSchemaTest {
     }
 
     private static GuestSpec spec(ProbeSpec probe, ReplicationPolicy replication) {
-        return new GuestSpec(
-                "db", List.of("postgres"), Map.of(), VolumeKind.ANY, null, 5432, probe, RestartPolicy.DEFAULT,
-                replication, null, RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of("postgres"))
+                .set(GuestSpec::port, 5432)
+                .set(GuestSpec::probe, probe)
+                .set(GuestSpec::replication, replication)
+                .build();
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.encoding;
 
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.FreezeHook;
@@ -84,7 +83,7 @@ final class Samples {
         } else if (type == PoolHealth.class) {
             return poolHealth();
         } else if (type == GuestSpec.class) {
-            return guestSpec().backedUp(random.nextBoolean() ? null : backupPolicy());
+            return guestSpec().with(GuestSpec::backup, random.nextBoolean() ? null : backupPolicy());
         }
         return null;
     }
@@ -98,57 +97,124 @@ final class Samples {
     }
 
     private BackupPolicy backupPolicy() {
-        return new BackupPolicy(
-                "vault", millis(10_000, 1_000_000_000), BackupKeep.DEFAULT, random.nextBoolean() ? null : millis(10_000, 1_000_000_000));
+        return BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, millis(10_000, 1_000_000_000))
+                .set(BackupPolicy::prove, random.nextBoolean() ? null : millis(10_000, 1_000_000_000))
+                .build();
     }
 
     private FreezeHook freezeHook() {
-        return new FreezeHook(
-                List.of("freeze", "${volume}"), random.nextBoolean() ? List.of() : List.of("thaw"), millis(100, 60_000),
-                FreezeHook.OnFailure.values()[random.nextInt(2)]);
+        return FreezeHook.builder()
+                .set(FreezeHook::freeze, List.of("freeze", "${volume}"))
+                .set(FreezeHook::thaw, random.nextBoolean() ? List.of() : List.of("thaw"))
+                .set(FreezeHook::timeout, millis(100, 60_000))
+                .set(FreezeHook::onFailure, FreezeHook.OnFailure.values()[random.nextInt(2)])
+                .build();
     }
 
     private GuestSpec guestSpec() {
-        ProbeTiming timing = new ProbeTiming(
-                millis(100, 600_000), millis(50, 60_000), 1 + random.nextInt(100), millis(1_000, 3_600_000));
+        ProbeTiming timing = ProbeTiming.builder()
+                .set(ProbeTiming::interval, millis(100, 600_000))
+                .set(ProbeTiming::timeout, millis(50, 60_000))
+                .set(ProbeTiming::failuresBeforeDown, 1 + random.nextInt(100))
+                .set(ProbeTiming::startWithin, millis(1_000, 3_600_000))
+                .build();
         ProbeSpec probe = switch (random.nextInt(4)) {
-            case 0 -> new ProbeSpec.Tcp(timing);
-            case 1 -> new ProbeSpec.Http("/health", 200, 200 + random.nextInt(100), timing);
-            case 2 -> new ProbeSpec.Command(List.of("pg_isready", "--host=${address}"), timing);
-            default -> new ProbeSpec.Sql("jdbc:h2:tcp://${address}:${port}/x", maybe("sa"), maybe(""), "SELECT 1", timing);
+            case 0 -> ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, timing);
+            case 1 -> ProbeSpec.Http.builder()
+                    .set(ProbeSpec.Http::path, "/health")
+                    .set(ProbeSpec.Http::mostStatus, 200 + random.nextInt(100))
+                    .set(ProbeSpec.Http::timing, timing)
+                    .build();
+            case 2 -> ProbeSpec.Command.builder()
+                    .set(ProbeSpec.Command::command, List.of("pg_isready", "--host=${address}"))
+                    .set(ProbeSpec.Command::timing, timing)
+                    .build();
+            default -> ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, "jdbc:h2:tcp://${address}:${port}/x")
+                    .set(ProbeSpec.Sql::user, maybe("sa"))
+                    .set(ProbeSpec.Sql::password, maybe(""))
+                    .set(ProbeSpec.Sql::query, "SELECT 1")
+                    .set(ProbeSpec.Sql::timing, timing)
+                    .build();
         };
         String address = maybe("10.77.100.2");
         boolean moves = address != null && random.nextBoolean();
-        GuestSpec command = new GuestSpec(
-                "db" + random.nextInt(100), List.of("${java}", text().replace("$", "") + "x"), Map.of("B", "2", "A", "1"),
-                VolumeKind.DIRECTORY, address, 1 + random.nextInt(65_535), probe,
-                new RestartPolicy(
-                        random.nextInt(101), millis(1_000, 10_000), millis(0, 1_000), millis(1_000, 3_600_000),
-                        random.nextInt(101), millis(10_000, 1_000_000)),
-                new ReplicationPolicy(
-                        millis(1_000, 86_400_000), millis(10, 2_000), 1 + random.nextInt(100), 1 + random.nextInt(100),
-                        random.nextBoolean() ? null : millis(3_600_000, 1_000_000_000),
-                        random.nextBoolean() ? null : freezeHook()),
-                random.nextBoolean() ? null : millis(0, 1_000_000),
-                RequestedState.values()[random.nextInt(4)],
-                new NodeRules(List.of("a", "b"), List.of("b"), random.nextBoolean(), random.nextBoolean()),
-                millis(0, 600_000), DrillPolicy.values()[random.nextInt(3)],
-                moves ? new GuestNetwork("eth1", 1 + random.nextInt(32)) : null,
-                random.nextBoolean() ? null : new RunAs("postgres", maybe("postgres")),
-                random.nextBoolean() ? null : new ResourceLimits(2L << 30, 10 + random.nextInt(4_000)), null);
-        return moves || random.nextBoolean() ? command : command.running(command.runAs(), command.limits(), machine());
+        GuestSpec command = GuestSpec.builder()
+                .set(GuestSpec::name, "db" + random.nextInt(100))
+                .set(GuestSpec::command, List.of("${java}", text().replace("$", "") + "x"))
+                .set(GuestSpec::environment, Map.of("B", "2", "A", "1"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::address, address)
+                .set(GuestSpec::port, 1 + random.nextInt(65_535))
+                .set(GuestSpec::probe, probe)
+                .set(GuestSpec::restart, RestartPolicy.builder()
+                        .set(RestartPolicy::maxRestarts, random.nextInt(101))
+                        .set(RestartPolicy::window, millis(1_000, 10_000))
+                        .set(RestartPolicy::backOff, millis(0, 1_000))
+                        .set(RestartPolicy::maxBackOff, millis(1_000, 3_600_000))
+                        .set(RestartPolicy::maxRelocations, random.nextInt(101))
+                        .set(RestartPolicy::relocationWindow, millis(10_000, 1_000_000))
+                        .build())
+                .set(GuestSpec::replication, ReplicationPolicy.builder()
+                        .set(ReplicationPolicy::interval, millis(1_000, 86_400_000))
+                        .set(ReplicationPolicy::maxPause, millis(10, 2_000))
+                        .set(ReplicationPolicy::keep, 1 + random.nextInt(100))
+                        .set(ReplicationPolicy::keepTargets, 1 + random.nextInt(100))
+                        .set(ReplicationPolicy::keepDivergent, random.nextBoolean() ? null : millis(3_600_000, 1_000_000_000))
+                        .set(ReplicationPolicy::hook, random.nextBoolean() ? null : freezeHook())
+                        .build())
+                .set(GuestSpec::maxDataLoss, random.nextBoolean() ? null : millis(0, 1_000_000))
+                .set(GuestSpec::requestedState, RequestedState.values()[random.nextInt(4)])
+                .set(GuestSpec::nodes, NodeRules.builder()
+                        .set(NodeRules::allowed, List.of("a", "b"))
+                        .set(NodeRules::preferred, List.of("b"))
+                        .set(NodeRules::failback, random.nextBoolean())
+                        .set(NodeRules::leaveUnfitPool, random.nextBoolean())
+                        .build())
+                .set(GuestSpec::stopGrace, millis(0, 600_000))
+                .set(GuestSpec::drill, DrillPolicy.values()[random.nextInt(3)])
+                .set(GuestSpec::network, moves ? GuestNetwork.builder()
+                        .set(GuestNetwork::interfaceName, "eth1")
+                        .set(GuestNetwork::prefix, 1 + random.nextInt(32))
+                        .build() : null)
+                .set(GuestSpec::runAs, random.nextBoolean() ? null : RunAs.builder()
+                        .set(RunAs::user, "postgres")
+                        .set(RunAs::group, maybe("postgres"))
+                        .build())
+                .set(GuestSpec::limits, random.nextBoolean() ? null : ResourceLimits.builder()
+                        .set(ResourceLimits::memoryBytes, 2L << 30)
+                        .set(ResourceLimits::milliCpus, 10 + random.nextInt(4_000))
+                        .build())
+                .build();
+        return moves || random.nextBoolean() ? command : command.toBuilder()
+                .set(GuestSpec::command, List.of())
+                .set(GuestSpec::machine, machine())
+                .build();
     }
 
     private MachineSpec machine() {
-        return new MachineSpec(
-                1L << 30, 1 + random.nextInt(8), "Westmere", maybe("pc-q35-7.2"),
-                MachineSpec.Firmware.values()[random.nextInt(2)],
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.values()[random.nextInt(3)], MachineDisk.Kind.DISK,
-                        random.nextBoolean() ? null : 1L << 30)),
-                random.nextBoolean() ? List.of() : List.of(new MachineNetwork(
-                        "br0", Map.of(), maybe("52:54:00:3a:91:07"), MachineNetwork.Model.values()[random.nextInt(3)])),
-                random.nextBoolean(), MachineSpec.HardwareClock.values()[random.nextInt(2)],
-                MachineSpec.Accelerator.values()[random.nextInt(2)]);
+        return MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 1L << 30)
+                .set(MachineSpec::cpus, 1 + random.nextInt(8))
+                .set(MachineSpec::cpu, "Westmere")
+                .set(MachineSpec::type, maybe("pc-q35-7.2"))
+                .set(MachineSpec::firmware, MachineSpec.Firmware.values()[random.nextInt(2)])
+                .set(MachineSpec::disks, List.of(MachineDisk.builder()
+                        .set(MachineDisk::file, "system.raw")
+                        .set(MachineDisk::bus, MachineDisk.Bus.values()[random.nextInt(3)])
+                        .set(MachineDisk::sizeBytes, random.nextBoolean() ? null : 1L << 30)
+                        .build()))
+                .set(MachineSpec::network, random.nextBoolean() ? List.of() : List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::bridge, "br0")
+                        .set(MachineNetwork::mac, maybe("52:54:00:3a:91:07"))
+                        .set(MachineNetwork::model, MachineNetwork.Model.values()[random.nextInt(3)])
+                        .build()))
+                .set(MachineSpec::agent, random.nextBoolean())
+                .set(MachineSpec::clock, MachineSpec.HardwareClock.values()[random.nextInt(2)])
+                .set(MachineSpec::accelerator, MachineSpec.Accelerator.values()[random.nextInt(2)])
+                .build();
     }
 
     private Object component(RecordComponent component, Schema schema) {

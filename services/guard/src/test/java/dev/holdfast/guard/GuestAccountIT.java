@@ -132,7 +132,10 @@ class GuestAccountIT {
     void limitsHoldOrTheGuestsLogSaysThatTheyDoNot() throws Exception {
         machine.startGuard();
         GuardClient client = armed(LONG_WD);
-        ResourceLimits limits = new ResourceLimits(64L << 20, 500);
+        ResourceLimits limits = ResourceLimits.builder()
+                .set(ResourceLimits::memoryBytes, 64L << 20)
+                .set(ResourceLimits::milliCpus, 500)
+                .build();
 
         int pid = client.start(order(FIRST, "exec sleep $1").as(null, limits)).orThrow().pid();
         machine.awaitMarked(1);

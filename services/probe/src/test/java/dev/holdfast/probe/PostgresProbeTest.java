@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresProbeTest {
 
     private static final ProbeTiming PATIENT =
-            new ProbeTiming(Duration.ofSeconds(1), Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
+            ProbeTiming.DEFAULT.with(ProbeTiming::timeout, Duration.ofMinutes(1));
 
     @TempDir
     private Path folder;
@@ -123,7 +123,13 @@ class PostgresProbeTest {
     }
 
     private Probe probe(String database, String user, String password, String query) {
-        return ProbeTest.probe(new ProbeSpec.Sql(url(database), user, password, query, PATIENT), port);
+        return ProbeTest.probe(ProbeSpec.Sql.builder()
+                .set(ProbeSpec.Sql::url, url(database))
+                .set(ProbeSpec.Sql::user, user)
+                .set(ProbeSpec.Sql::password, password)
+                .set(ProbeSpec.Sql::query, query)
+                .set(ProbeSpec.Sql::timing, PATIENT)
+                .build(), port);
     }
 
     private String url(String database) {

@@ -6,13 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.probe.ProbeResult;
 import dev.holdfast.host.process.Deadline;
@@ -26,7 +22,6 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.hsqldb.server.Server;
@@ -36,9 +31,15 @@ public class ProbeTest {
 
     private static final String ADDRESS = "127.0.0.1";
     private static final ProbeTiming SHORT =
-            new ProbeTiming(Duration.ofMillis(100), Duration.ofMillis(200), 3, Duration.ofMinutes(1));
+            ProbeTiming.builder()
+                    .set(ProbeTiming::interval, Duration.ofMillis(100))
+                    .set(ProbeTiming::timeout, Duration.ofMillis(200))
+                    .build();
     private static final ProbeTiming PATIENT =
-            new ProbeTiming(Duration.ofMillis(100), Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
+            ProbeTiming.builder()
+                    .set(ProbeTiming::interval, Duration.ofMillis(100))
+                    .set(ProbeTiming::timeout, Duration.ofMinutes(1))
+                    .build();
     private static final String URL = "jdbc:hsqldb:hsql://${address}:${port}/shop";
 
     @Test
@@ -47,17 +48,32 @@ public class ProbeTest {
         try (ServerSocket freed = listen()) {
             port = freed.getLocalPort();
         }
-        assertThat(reason(probe(new ProbeSpec.Tcp(PATIENT), port))).contains("refused");
-        assertThat(reason(probe(new ProbeSpec.Http("/", 200, 299, PATIENT), port))).contains("refused");
-        assertThat(reason(probe(new ProbeSpec.Sql(URL, "shop", "shop", "VALUES 1", PATIENT), port))).isNotEmpty();
-        assertThat(reason(probe(new ProbeSpec.Sql(URL, "shop", "secret-file:/no/such/secret", "VALUES 1", PATIENT), port)))
+        assertThat(reason(probe(ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, PATIENT), port))).contains("refused");
+        assertThat(reason(probe(ProbeSpec.Http.builder()
+                .set(ProbeSpec.Http::mostStatus, 299)
+                .set(ProbeSpec.Http::timing, PATIENT)
+                .build(), port))).contains("refused");
+        assertThat(reason(probe(ProbeSpec.Sql.builder()
+                .set(ProbeSpec.Sql::url, URL)
+                .set(ProbeSpec.Sql::user, "shop")
+                .set(ProbeSpec.Sql::password, "shop")
+                .set(ProbeSpec.Sql::query, "VALUES 1")
+                .set(ProbeSpec.Sql::timing, PATIENT)
+                .build(), port))).isNotEmpty();
+        assertThat(reason(probe(ProbeSpec.Sql.builder()
+                .set(ProbeSpec.Sql::url, URL)
+                .set(ProbeSpec.Sql::user, "shop")
+                .set(ProbeSpec.Sql::password, "secret-file:/no/such/secret")
+                .set(ProbeSpec.Sql::query, "VALUES 1")
+                .set(ProbeSpec.Sql::timing, PATIENT)
+                .build(), port)))
                 .as("a dead database is found without its password").contains("refused");
     }
 
     @Test
     void anOpenPortAnswersATcpProbe() throws Exception {
         try (ServerSocket open = listen()) {
-            assertThat(probe(new ProbeSpec.Tcp(PATIENT), open.getLocalPort()).ask())
+            assertThat(probe(ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, PATIENT), open.getLocalPort()).ask())
                     .isInstanceOf(ProbeResult.Answering.class);
         }
     }
@@ -76,15 +92,31 @@ public class ProbeTest {
         server.start();
         try {
             int port = server.getAddress().getPort();
-            assertThat(probe(new ProbeSpec.Http("/${guest}", 200, 299, PATIENT), port).ask())
+            assertThat(probe(ProbeSpec.Http.builder()
+                    .set(ProbeSpec.Http::path, "/${guest}")
+                    .set(ProbeSpec.Http::mostStatus, 299)
+                    .set(ProbeSpec.Http::timing, PATIENT)
+                    .build(), port).ask())
                     .isInstanceOf(ProbeResult.Answering.class);
-            assertThat(reason(probe(new ProbeSpec.Http("/x", 200, 299, PATIENT), port)))
+            assertThat(reason(probe(ProbeSpec.Http.builder()
+                    .set(ProbeSpec.Http::path, "/x")
+                    .set(ProbeSpec.Http::mostStatus, 299)
+                    .set(ProbeSpec.Http::timing, PATIENT)
+                    .build(), port)))
                     .isEqualTo("status 503, expected 200 to 299");
             for (int status : List.of(401, 403, 429)) {
-                assertThat(refusal(probe(new ProbeSpec.Http("/status/" + status, 200, 299, PATIENT), port)))
+                assertThat(refusal(probe(ProbeSpec.Http.builder()
+                        .set(ProbeSpec.Http::path, "/status/" + status)
+                        .set(ProbeSpec.Http::mostStatus, 299)
+                        .set(ProbeSpec.Http::timing, PATIENT)
+                        .build(), port)))
                         .startsWith("status " + status);
             }
-            assertThat(probe(new ProbeSpec.Http("/status/401", 200, 499, PATIENT), port).ask())
+            assertThat(probe(ProbeSpec.Http.builder()
+                    .set(ProbeSpec.Http::path, "/status/401")
+                    .set(ProbeSpec.Http::mostStatus, 499)
+                    .set(ProbeSpec.Http::timing, PATIENT)
+                    .build(), port).ask())
                     .isInstanceOf(ProbeResult.Answering.class);
         } finally {
             server.stop(0);
@@ -107,17 +139,51 @@ public class ProbeTest {
         database.setDatabasePath(0, "mem:probe;user=shop;password=shop");
         database.start();
         try {
-            assertThat(probe(new ProbeSpec.Sql(URL, "shop", "shop", "VALUES 1", PATIENT), port).ask())
+            assertThat(probe(ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, URL)
+                    .set(ProbeSpec.Sql::user, "shop")
+                    .set(ProbeSpec.Sql::password, "shop")
+                    .set(ProbeSpec.Sql::query, "VALUES 1")
+                    .set(ProbeSpec.Sql::timing, PATIENT)
+                    .build(), port).ask())
                     .isInstanceOf(ProbeResult.Answering.class);
-            assertThat(refusal(probe(new ProbeSpec.Sql(URL, "shop", "shop", "SELECT 1 FROM nothing", PATIENT), port)))
+            assertThat(refusal(probe(ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, URL)
+                    .set(ProbeSpec.Sql::user, "shop")
+                    .set(ProbeSpec.Sql::password, "shop")
+                    .set(ProbeSpec.Sql::query, "SELECT 1 FROM nothing")
+                    .set(ProbeSpec.Sql::timing, PATIENT)
+                    .build(), port)))
                     .contains("NOTHING");
-            assertThat(refusal(probe(new ProbeSpec.Sql(URL, "shop", "wrong", "VALUES 1", PATIENT), port)))
+            assertThat(refusal(probe(ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, URL)
+                    .set(ProbeSpec.Sql::user, "shop")
+                    .set(ProbeSpec.Sql::password, "wrong")
+                    .set(ProbeSpec.Sql::query, "VALUES 1")
+                    .set(ProbeSpec.Sql::timing, PATIENT)
+                    .build(), port)))
                     .contains("invalid authorization");
-            assertThat(refusal(probe(new ProbeSpec.Sql(URL + "2", "shop", "shop", "VALUES 1", PATIENT), port)))
+            assertThat(refusal(probe(ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, URL + "2")
+                    .set(ProbeSpec.Sql::user, "shop")
+                    .set(ProbeSpec.Sql::password, "shop")
+                    .set(ProbeSpec.Sql::query, "VALUES 1")
+                    .set(ProbeSpec.Sql::timing, PATIENT)
+                    .build(), port)))
                     .contains("alias does not exist");
-            assertThat(refusal(probe(new ProbeSpec.Sql(URL, "shop", "secret-file:/no/such/secret", "VALUES 1", PATIENT), port)))
+            assertThat(refusal(probe(ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, URL)
+                    .set(ProbeSpec.Sql::user, "shop")
+                    .set(ProbeSpec.Sql::password, "secret-file:/no/such/secret")
+                    .set(ProbeSpec.Sql::query, "VALUES 1")
+                    .set(ProbeSpec.Sql::timing, PATIENT)
+                    .build(), port)))
                     .startsWith("the probe cannot run on this node: probe.password");
-            assertThat(refusal(probe(new ProbeSpec.Sql("jdbc:nobody:x", null, null, "VALUES 1", PATIENT), port)))
+            assertThat(refusal(probe(ProbeSpec.Sql.builder()
+                    .set(ProbeSpec.Sql::url, "jdbc:nobody:x")
+                    .set(ProbeSpec.Sql::query, "VALUES 1")
+                    .set(ProbeSpec.Sql::timing, PATIENT)
+                    .build(), port)))
                     .contains("No suitable driver");
         } finally {
             database.shutdown();
@@ -131,14 +197,20 @@ public class ProbeTest {
         assertThat(reason(command(PATIENT, "echo looking; echo no response; exit 2"))).isEqualTo("sh ended with status 2: no response");
         assertThat(reason(command(SHORT, "while :; do echo on and on; done"))).isEqualTo("no answer within 200 ms");
         assertThat(refusal(command(PATIENT, "echo denied; exit 77"))).isEqualTo("sh ended with status 77: denied");
-        assertThat(refusal(probe(new ProbeSpec.Command(List.of("/no/such/program"), PATIENT), 1)))
+        assertThat(refusal(probe(ProbeSpec.Command.builder()
+                .set(ProbeSpec.Command::command, List.of("/no/such/program"))
+                .set(ProbeSpec.Command::timing, PATIENT)
+                .build(), 1)))
                 .startsWith("the probe cannot run on this node").contains("/no/such/program");
     }
 
     private static Probe command(ProbeTiming timing, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of("sh", "-c", script));
         command.addAll(List.of(arguments));
-        return probe(new ProbeSpec.Command(command, timing), 5432);
+        return probe(ProbeSpec.Command.builder()
+                .set(ProbeSpec.Command::command, command)
+                .set(ProbeSpec.Command::timing, timing)
+                .build(), 5432);
     }
 
     @Test
@@ -150,8 +222,17 @@ public class ProbeTest {
 
     @Test
     void aServiceThatAcceptsAndSaysNothingIsGivenUpAndItsConnectionIsClosed() throws Exception {
-        for (ProbeSpec spec : List.of(new ProbeSpec.Http("/", 200, 299, SHORT),
-                new ProbeSpec.Sql(URL, "shop", "shop", "VALUES 1", SHORT))) {
+        for (ProbeSpec spec : List.of(ProbeSpec.Http.builder()
+                .set(ProbeSpec.Http::mostStatus, 299)
+                .set(ProbeSpec.Http::timing, SHORT)
+                .build(),
+                ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, URL)
+                        .set(ProbeSpec.Sql::user, "shop")
+                        .set(ProbeSpec.Sql::password, "shop")
+                        .set(ProbeSpec.Sql::query, "VALUES 1")
+                        .set(ProbeSpec.Sql::timing, SHORT)
+                        .build())) {
             try (ServerSocket silent = listen()) {
                 silent.setSoTimeout(2_000);
                 Probe probe = probe(spec, silent.getLocalPort());
@@ -225,9 +306,14 @@ public class ProbeTest {
     }
 
     public static Probe probe(ProbeSpec probe, int port) {
-        GuestSpec spec = new GuestSpec("shop-db", List.of("x"), Map.of(), VolumeKind.DIRECTORY, ADDRESS, port, probe,
-                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, "shop-db")
+                .set(GuestSpec::command, List.of("x"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::address, ADDRESS)
+                .set(GuestSpec::port, port)
+                .set(GuestSpec::probe, probe)
+                .build();
         return Probe.of(spec, new Placeholders("shop-db", "/v", ADDRESS, port, "a", 1, "java", "lib"), null);
     }
 }

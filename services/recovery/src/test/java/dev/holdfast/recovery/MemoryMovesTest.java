@@ -7,13 +7,8 @@ import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.Attempts;
@@ -162,11 +157,19 @@ class MemoryMovesTest {
     }
 
     private static GuestSpec spec(int cpus, boolean agent) {
-        MachineSpec machine = new MachineSpec(1L << 30, cpus, "host", null, MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)), List.of(), agent,
-                MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.KVM);
-        return new GuestSpec("shop", List.of("x"), Map.of(), VolumeKind.ANY, "127.0.0.1", 80,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE).running(null, null, machine);
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 1L << 30)
+                .set(MachineSpec::cpus, cpus)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(MachineSpec::agent, agent)
+                .build();
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "shop")
+                .set(GuestSpec::address, "127.0.0.1")
+                .set(GuestSpec::port, 80)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::stopGrace, GuestSpec.MACHINE_STOP_GRACE)
+                .set(GuestSpec::machine, machine)
+                .build();
     }
 }

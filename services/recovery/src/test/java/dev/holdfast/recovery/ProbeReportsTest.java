@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.GuestReport.GuestStopped;
 import dev.holdfast.core.probe.LifeSign;
@@ -59,6 +58,8 @@ class ProbeReportsTest extends WorkerFixture {
 
     @Override
     GuestSpec spec(VolumeKind volume) {
-        return super.spec(volume).probed(new ProbeSpec.Command(List.of("sh", "-c", probe), ProbeTiming.DEFAULT));
+        return super.spec(volume).with(GuestSpec::probe, ProbeSpec.Command.builder()
+                .set(ProbeSpec.Command::command, List.of("sh", "-c", probe))
+                .build());
     }
 }

@@ -4,13 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.GuestReport.StartFailed;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
@@ -29,9 +24,14 @@ import org.junit.jupiter.api.Test;
 class VolumeAgeTest {
 
     private static final Incarnation LIFE = new Incarnation(1, 1);
-    private static final GuestSpec SPEC = new GuestSpec("shop", List.of("x"), Map.of(), VolumeKind.ANY, "127.0.0.1", 80,
-            new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null,
-            RequestedState.STARTED, NodeRules.ANY, Duration.ofSeconds(10));
+    private static final GuestSpec SPEC = GuestSpec.builder()
+            .set(GuestSpec::name, "shop")
+            .set(GuestSpec::command, List.of("x"))
+            .set(GuestSpec::address, "127.0.0.1")
+            .set(GuestSpec::port, 80)
+            .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+            .set(GuestSpec::stopGrace, Duration.ofSeconds(10))
+            .build();
 
     @Test
     void aGuestDoesNotStartFromAVolumeThatIsOlderThanACopyElsewhere() throws Exception {

@@ -6,13 +6,8 @@ import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestReport.GuestAlive;
@@ -174,19 +169,12 @@ abstract class WorkerFixture {
     }
 
     GuestSpec spec(VolumeKind volume) {
-        return new GuestSpec(
-                "db",
-                List.of("/bin/db"),
-                Map.of(),
-                volume,
-                null,
-                service.getLocalPort(),
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT,
-                null,
-                RequestedState.STARTED,
-                NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of("/bin/db"))
+                .set(GuestSpec::volume, volume)
+                .set(GuestSpec::port, service.getLocalPort())
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .build();
     }
 }

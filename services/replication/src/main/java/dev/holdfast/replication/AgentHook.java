@@ -41,7 +41,11 @@ final class AgentHook implements HookedPause.Commands {
         Duration timeout = policy.hook() != null
                 ? policy.hook().timeout()
                 : Objects.requireNonNullElse(policy.hookTimeout(), FreezeHook.DEFAULT_TIMEOUT);
-        return new FreezeHook(List.of(AGENT), List.of(AGENT), timeout, FreezeHook.OnFailure.TAKE);
+        return FreezeHook.builder()
+                .set(FreezeHook::freeze, List.of(AGENT))
+                .set(FreezeHook::thaw, List.of(AGENT))
+                .set(FreezeHook::timeout, timeout)
+                .build();
     }
 
     /** An earlier service may have been killed between freeze and thaw. Returns at once. */

@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.storage.directory.Store;
@@ -20,7 +16,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -88,10 +83,14 @@ class AtomicSnapshotTest {
     }
 
     private static StartGuest start() {
-        return new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, new GuestSpec(
-                Store.GUEST, List.of("run"), Map.of(), VolumeKind.ZFS, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT,
-                new ReplicationPolicy(HOUR, Duration.ofMillis(500), 3), null, RequestedState.STARTED, NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE));
+        return new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, GuestSpec.builder()
+                .set(GuestSpec::name, Store.GUEST)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.ZFS)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT
+                        .with(ReplicationPolicy::interval, HOUR))
+                .build());
     }
 }

@@ -113,7 +113,12 @@ class HookedPauseTest {
     }
 
     private HookedPause pause(OnFailure onFailure) {
-        FreezeHook hook = new FreezeHook(List.of("freeze"), List.of("thaw"), Duration.ofSeconds(10), onFailure);
+        FreezeHook hook = FreezeHook.builder()
+                .set(FreezeHook::freeze, List.of("freeze"))
+                .set(FreezeHook::thaw, List.of("thaw"))
+                .set(FreezeHook::timeout, Duration.ofSeconds(10))
+                .set(FreezeHook::onFailure, onFailure)
+                .build();
         return new HookedPause(guest, hook, (name, command, timeout) -> {
             done.add(name);
             return Optional.ofNullable(failing.get(name));

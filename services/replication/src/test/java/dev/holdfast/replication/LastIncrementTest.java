@@ -7,13 +7,7 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
@@ -28,7 +22,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,9 +109,11 @@ class LastIncrementTest {
     /** Once the disks have arrived the machine may be started there at any moment. */
     @Test
     void theMemoryOfAMachineGoesAheadOfTheDisksThatItBelongsTo() throws Exception {
-        carryOut(4, start(4, new MachineSpec(1L << 30, 1, "host", null, MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)), List.of(), true,
-                MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.KVM)));
+        carryOut(4, start(4, MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 1L << 30)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(MachineSpec::agent, true)
+                .build()));
 
         assertThat(memories).containsExactly(sent.getFirst().id() + " before 0 copies");
     }
@@ -151,10 +146,13 @@ class LastIncrementTest {
     }
 
     private static StartGuest start(long epoch, MachineSpec machine) {
-        return new StartGuest(Store.GUEST, epoch, "a", NOW, false, new GuestSpec(
-                Store.GUEST, List.of("x"), Map.of(), VolumeKind.ANY, "127.0.0.1", 80,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE)
-                .running(null, null, machine));
+        return new StartGuest(Store.GUEST, epoch, "a", NOW, false, GuestSpec.builder()
+                .set(GuestSpec::name, Store.GUEST)
+                .set(GuestSpec::address, "127.0.0.1")
+                .set(GuestSpec::port, 80)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::stopGrace, GuestSpec.MACHINE_STOP_GRACE)
+                .set(GuestSpec::machine, machine)
+                .build());
     }
 }

@@ -3,17 +3,10 @@ package dev.holdfast.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
@@ -31,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -177,14 +169,27 @@ class MachineDisksTest {
     }
 
     private static GuestSpec guest(Long system, Long data) {
-        MachineSpec machine = new MachineSpec(160L * MIB, 1, "max", null, MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, system),
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 160L * MIB)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::disks, List.of(MachineDisk.builder()
+                        .set(MachineDisk::file, "system.raw")
+                        .set(MachineDisk::sizeBytes, system)
+                        .build(),
                         disk("/srv/some.iso", MachineDisk.Kind.CDROM),
-                        new MachineDisk("data.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, data)),
-                List.of(), false, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.EMULATED);
-        return new GuestSpec(Store.GUEST, List.of(), Map.of(), VolumeKind.ANY, null, 22, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY, Duration.ZERO,
-                DrillPolicy.SWITCHOVER, null, null, null, machine);
+                        MachineDisk.builder()
+                        .set(MachineDisk::file, "data.raw")
+                        .set(MachineDisk::sizeBytes, data)
+                        .build()))
+                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                .build();
+        return GuestSpec.builder()
+                .set(GuestSpec::name, Store.GUEST)
+                .set(GuestSpec::port, 22)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::stopGrace, Duration.ZERO)
+                .set(GuestSpec::machine, machine)
+                .build();
     }
 
     @Test
@@ -244,10 +249,13 @@ class MachineDisksTest {
     }
 
     private SnapshotOutcome.Taken taken(int sequence) {
-        MachineSpec spec = new MachineSpec(160L * MIB, 1, "max", null, MachineSpec.Firmware.BIOS,
-                List.of(disk("system.raw", MachineDisk.Kind.DISK), disk("/srv/some.iso", MachineDisk.Kind.CDROM),
-                        disk("data.raw", MachineDisk.Kind.DISK)),
-                List.of(), false, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.EMULATED);
+        MachineSpec spec = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 160L * MIB)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::disks, List.of(disk("system.raw", MachineDisk.Kind.DISK), disk("/srv/some.iso", MachineDisk.Kind.CDROM),
+                        disk("data.raw", MachineDisk.Kind.DISK)))
+                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                .build();
         SnapshotOutcome outcome = store.driver.snapshot(
                 store.request(1, sequence, pause, new QemuDisks(spec, sockets, new PauseLog(folder, "vm", 1))));
         assertThat(outcome).isInstanceOf(SnapshotOutcome.Taken.class);
@@ -255,7 +263,7 @@ class MachineDisksTest {
     }
 
     private static MachineDisk disk(String file, MachineDisk.Kind kind) {
-        return new MachineDisk(file, MachineDisk.Bus.VIRTIO, kind, null);
+        return MachineDisk.builder().set(MachineDisk::file, file).set(MachineDisk::kind, kind).build();
     }
 
     private Path copyOf(StoredSnapshot snapshot) throws IOException {

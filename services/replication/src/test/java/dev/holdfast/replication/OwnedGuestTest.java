@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.ReplicationFailed;
@@ -21,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -223,10 +218,16 @@ class OwnedGuestTest {
     }
 
     private static StartGuest start() {
-        return new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, new GuestSpec(
-                Store.GUEST, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT,
-                new ReplicationPolicy(HOUR, Duration.ofSeconds(2), 3), null, RequestedState.STARTED, NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE));
+        return new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, GuestSpec.builder()
+                .set(GuestSpec::name, Store.GUEST)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::replication, ReplicationPolicy.builder()
+                        .set(ReplicationPolicy::interval, HOUR)
+                        .set(ReplicationPolicy::maxPause, Duration.ofSeconds(2))
+                        .build())
+                .build());
     }
 }

@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.event.GuestEvent.GuestDeclared;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -60,7 +55,7 @@ class ReplicationServiceTest {
             assertThat(read.await(20, TimeUnit.SECONDS)).isTrue();
             assertThat(service.targets("db")).containsExactly("b", "c");
 
-            specified = Map.of("db", ReplicationPolicy.DEFAULT.withTargets(List.of("a", "c")));
+            specified = Map.of("db", ReplicationPolicy.DEFAULT.with(ReplicationPolicy::targets, List.of("a", "c")));
 
             assertThat(service.targets("db")).containsExactly("c");
         }
@@ -86,7 +81,10 @@ class ReplicationServiceTest {
 
     @Test
     void whereTheLastStartIsTooLongAgoAsManyCopiesStayAsAreSpecified() throws Exception {
-        ReplicationPolicy many = new ReplicationPolicy(Duration.ofMinutes(1), Duration.ofMillis(500), 48);
+        ReplicationPolicy many = ReplicationPolicy.builder()
+                .set(ReplicationPolicy::keep, 48)
+                .set(ReplicationPolicy::keepTargets, 48)
+                .build();
         specified = Map.of("db", many);
 
         try (ReplicationService service = service(new MockConsumer<>("none"))) {
@@ -104,8 +102,14 @@ class ReplicationServiceTest {
     }
 
     private static GuestState guest(ReplicationPolicy policy) {
-        GuestSpec spec = new GuestSpec("db", List.of("db"), Map.of(), VolumeKind.ANY, null, 1, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT, policy, null, RequestedState.STARTED, NodeRules.ANY, Duration.ZERO);
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of("db"))
+                .set(GuestSpec::port, 1)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::replication, policy)
+                .set(GuestSpec::stopGrace, Duration.ZERO)
+                .build();
         return Fold.apply(ClusterState.EMPTY, new GuestDeclared("db", spec)).guests().get("db");
     }
 

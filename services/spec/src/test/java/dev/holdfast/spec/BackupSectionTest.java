@@ -26,17 +26,30 @@ class BackupSectionTest {
     @Test
     void aTargetIsEnough() {
         assertThat(accepted("backup: {to: vault}").backup())
-                .isEqualTo(new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7)));
+                .isEqualTo(BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofDays(1))
+                        .set(BackupPolicy::prove, Duration.ofDays(7))
+                        .build());
     }
 
     @Test
     void daysAndWeeksAreUnits() {
-        BackupKeep keep = new BackupKeep(Duration.ofDays(3), Duration.ofDays(70), Duration.ZERO);
+        BackupKeep keep = BackupKeep.builder()
+                .set(BackupKeep::daily, Duration.ofDays(3))
+                .set(BackupKeep::weekly, Duration.ofDays(70))
+                .set(BackupKeep::monthly, Duration.ZERO)
+                .build();
 
         assertThat(accepted(
                                 "backup: {to: vault, every: 6H, keep: {daily: 3 d, weekly: 10W, monthly: 0d}, prove: Never}")
                         .backup())
-                .isEqualTo(new BackupPolicy("vault", Duration.ofHours(6), keep, null));
+                .isEqualTo(BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofHours(6))
+                        .set(BackupPolicy::keep, keep)
+                        .set(BackupPolicy::prove, null)
+                        .build());
     }
 
     @Test

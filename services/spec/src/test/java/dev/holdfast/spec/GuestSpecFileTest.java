@@ -84,8 +84,11 @@ class GuestSpecFileTest {
                 replication: {freeze: [quiesce, "${volume}"], thaw: [release], onHookFailure: drop, keepDivergent: 48h}
                 """)).replication();
 
-        assertThat(policy.hook()).isEqualTo(new FreezeHook(
-                List.of("quiesce", "${volume}"), List.of("release"), FreezeHook.DEFAULT_TIMEOUT, FreezeHook.OnFailure.DROP));
+        assertThat(policy.hook()).isEqualTo(FreezeHook.builder()
+                .set(FreezeHook::freeze, List.of("quiesce", "${volume}"))
+                .set(FreezeHook::thaw, List.of("release"))
+                .set(FreezeHook::onFailure, FreezeHook.OnFailure.DROP)
+                .build());
         assertThat(policy.keepDivergent()).isEqualTo(Duration.ofHours(48));
         assertThat(accepted(parse(SMALLEST + "replication: {onHookFailure: take}\n")).replication().hook()).isNull();
     }
@@ -197,7 +200,10 @@ class GuestSpecFileTest {
         GuestSpec spec = accepted(parse(SMALLEST + "address: 10.77.0.50/24\ninterface: eth1\n"));
 
         assertThat(spec.address()).isEqualTo("10.77.0.50");
-        assertThat(spec.network()).isEqualTo(new GuestNetwork("eth1", 24));
+        assertThat(spec.network()).isEqualTo(GuestNetwork.builder()
+                .set(GuestNetwork::interfaceName, "eth1")
+                .set(GuestNetwork::prefix, 24)
+                .build());
         assertThat(accepted(parse(SMALLEST + "address: 10.77.0.50\n")).network()).isNull();
     }
 

@@ -29,10 +29,10 @@ class MachineFieldsTest {
     void aMachineNeedsNoMoreThanMemoryAndADisk() {
         GuestSpec spec = accepted(MACHINE + "  disks: [{file: system.raw}]\n");
 
-        assertThat(spec.machine()).isEqualTo(new MachineSpec(
-                4L << 30, 1, "host", null, MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
-                List.of(), false, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.KVM));
+        assertThat(spec.machine()).isEqualTo(MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4L << 30)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .build());
         assertThat(spec.command()).isEmpty();
         assertThat(spec.stopGrace()).isEqualTo(GuestSpec.MACHINE_STOP_GRACE);
     }
@@ -70,13 +70,32 @@ class MachineFieldsTest {
                   accelerator: emulated
                 """);
 
-        assertThat(spec.machine()).isEqualTo(new MachineSpec(
-                4L << 30, 2, "Westmere", "pc-q35-7.2", MachineSpec.Firmware.UEFI,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.SATA, MachineDisk.Kind.DISK, 20L << 30),
-                        new MachineDisk("/srv/iso/install.iso", MachineDisk.Bus.SATA, MachineDisk.Kind.CDROM, null)),
-                List.of(new MachineNetwork("br0", Map.of(), "52:54:00:3a:91:07", MachineNetwork.Model.E1000E),
-                        new MachineNetwork(null, Map.of("8080", 80), null, MachineNetwork.Model.VIRTIO)),
-                true, MachineSpec.HardwareClock.LOCALTIME, MachineSpec.Accelerator.EMULATED));
+        assertThat(spec.machine()).isEqualTo(MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4L << 30)
+                .set(MachineSpec::cpus, 2)
+                .set(MachineSpec::cpu, "Westmere")
+                .set(MachineSpec::type, "pc-q35-7.2")
+                .set(MachineSpec::firmware, MachineSpec.Firmware.UEFI)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder()
+                        .set(MachineDisk::file, "system.raw")
+                        .set(MachineDisk::bus, MachineDisk.Bus.SATA)
+                        .set(MachineDisk::sizeBytes, 20L << 30)
+                        .build(),
+                        MachineDisk.builder()
+                        .set(MachineDisk::file, "/srv/iso/install.iso")
+                        .set(MachineDisk::bus, MachineDisk.Bus.SATA)
+                        .set(MachineDisk::kind, MachineDisk.Kind.CDROM)
+                        .build()))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::bridge, "br0")
+                        .set(MachineNetwork::mac, "52:54:00:3a:91:07")
+                        .set(MachineNetwork::model, MachineNetwork.Model.E1000E)
+                        .build(),
+                        MachineNetwork.builder().set(MachineNetwork::forward, Map.of("8080", 80)).build()))
+                .set(MachineSpec::agent, true)
+                .set(MachineSpec::clock, MachineSpec.HardwareClock.LOCALTIME)
+                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                .build());
     }
 
     @Test
@@ -109,8 +128,14 @@ class MachineFieldsTest {
                 """;
         GuestSpec spec = accepted(postgres + "user: postgres\ngroup: ssl-cert\nmemory: 512m\ncpus: 1.5\n");
 
-        assertThat(spec.runAs()).isEqualTo(new RunAs("postgres", "ssl-cert"));
-        assertThat(spec.limits()).isEqualTo(new ResourceLimits(512L << 20, 1_500));
+        assertThat(spec.runAs()).isEqualTo(RunAs.builder()
+                .set(RunAs::user, "postgres")
+                .set(RunAs::group, "ssl-cert")
+                .build());
+        assertThat(spec.limits()).isEqualTo(ResourceLimits.builder()
+                .set(ResourceLimits::memoryBytes, 512L << 20)
+                .set(ResourceLimits::milliCpus, 1_500)
+                .build());
         assertThat(spec.probe()).isInstanceOf(ProbeSpec.Command.class);
         assertThat(refused(postgres + "group: ssl-cert\nmemory: lots\ncpus: many\n"))
                 .contains("group 'ssl-cert' needs a user")

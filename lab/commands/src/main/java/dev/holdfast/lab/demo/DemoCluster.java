@@ -105,7 +105,7 @@ public final class DemoCluster implements AutoCloseable {
         try {
             GuestSpec spec = guest.spec(address, evidence(), settings.interval());
             Operator.Answer answer = operator("the demo's guest")
-                    .declare(settings.timing().isQuick() ? spec.rehearsed(DrillPolicy.PULL) : spec);
+                    .declare(settings.timing().isQuick() ? spec.with(GuestSpec::drill, DrillPolicy.PULL) : spec);
             if (!answer.accepted()) {
                 throw Failure.failed("the cluster refused the guest: " + answer.text());
             }

@@ -1,16 +1,11 @@
 package dev.holdfast.lab.guest;
 
-import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.MachineSpec.Accelerator;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.lab.load.LoadSettings;
 import dev.holdfast.qemu.command.HardwareVirtualization;
 import dev.holdfast.qemu.command.QemuProgram;
@@ -87,14 +82,27 @@ final class MachineGuest implements DemoGuest {
     public GuestSpec spec(String address, Path evidence, Duration interval) {
         ReplicationPolicy usual = ReplicationPolicy.DEFAULT;
         boolean emulated = !HardwareVirtualization.isThere();
-        return new GuestSpec(
-                name(), List.of(), Map.of(), VolumeKind.ANY, address, port(), inside.content().probe(),
-                RestartPolicy.DEFAULT, new ReplicationPolicy(interval, usual.maxPause(), usual.keep()), null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE, DrillPolicy.SWITCHOVER, null, null, null,
-                new MachineSpec(inside.memory(), 1, emulated ? "max" : "host", null, MachineSpec.Firmware.BIOS,
-                        List.of(new MachineDisk(DISK, MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
-                        List.of(new MachineNetwork(null, Map.of(Integer.toString(port()), inside.innerPort()), null, MachineNetwork.Model.VIRTIO)),
-                        true, MachineSpec.HardwareClock.UTC, emulated ? Accelerator.EMULATED : Accelerator.KVM));
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name())
+                .set(GuestSpec::address, address)
+                .set(GuestSpec::port, port())
+                .set(GuestSpec::probe, inside.content().probe())
+                .set(GuestSpec::replication, usual.toBuilder()
+                        .set(ReplicationPolicy::interval, interval)
+                        .set(ReplicationPolicy::keepTargets, usual.keep())
+                        .build())
+                .set(GuestSpec::stopGrace, GuestSpec.MACHINE_STOP_GRACE)
+                .set(GuestSpec::machine, MachineSpec.builder()
+                        .set(MachineSpec::memoryBytes, inside.memory())
+                        .set(MachineSpec::cpu, emulated ? "max" : "host")
+                        .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, DISK).build()))
+                        .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::forward, Map.of(Integer.toString(port()), inside.innerPort()))
+                        .build()))
+                        .set(MachineSpec::agent, true)
+                        .set(MachineSpec::accelerator, emulated ? Accelerator.EMULATED : Accelerator.KVM)
+                        .build())
+                .build();
     }
 
     @Override

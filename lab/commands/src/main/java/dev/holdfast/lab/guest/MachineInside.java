@@ -24,7 +24,11 @@ import java.util.Optional;
 record MachineInside(String kind, List<String> imageOptions, int outerPort, int innerPort, long memory, Content content) {
 
     private static final ProbeTiming TIMING =
-            new ProbeTiming(Duration.ofSeconds(1), Duration.ofSeconds(5), 5, Duration.ofMinutes(3));
+            ProbeTiming.builder()
+                    .set(ProbeTiming::timeout, Duration.ofSeconds(5))
+                    .set(ProbeTiming::failuresBeforeDown, 5)
+                    .set(ProbeTiming::startWithin, Duration.ofMinutes(3))
+                    .build();
     private static final Duration ANSWER = Duration.ofSeconds(2);
     private static final Duration LOST_AFTER = Duration.ofSeconds(1);
 
@@ -48,7 +52,7 @@ record MachineInside(String kind, List<String> imageOptions, int outerPort, int 
     static final MachineInside ROWS = new MachineInside("vm", List.of(), 8080, 80, 160L << 20, new Content() {
         @Override
         public ProbeSpec probe() {
-            return new ProbeSpec.Http("/", 200, 399, TIMING);
+            return ProbeSpec.Http.builder().set(ProbeSpec.Http::timing, TIMING).build();
         }
 
         /** Slow: each row is a request of its own to a machine that may be emulated. */
@@ -73,8 +77,12 @@ record MachineInside(String kind, List<String> imageOptions, int outerPort, int 
 
                 @Override
                 public ProbeSpec probe() {
-                    return new ProbeSpec.Sql(
-                            "jdbc:postgresql://${address}:${port}/postgres", DatabaseGuest.NAME, null, "SELECT 1", TIMING);
+                    return ProbeSpec.Sql.builder()
+                            .set(ProbeSpec.Sql::url, "jdbc:postgresql://${address}:${port}/postgres")
+                            .set(ProbeSpec.Sql::user, DatabaseGuest.NAME)
+                            .set(ProbeSpec.Sql::query, "SELECT 1")
+                            .set(ProbeSpec.Sql::timing, TIMING)
+                            .build();
                 }
 
                 @Override

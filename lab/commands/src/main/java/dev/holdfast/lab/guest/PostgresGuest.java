@@ -2,13 +2,8 @@ package dev.holdfast.lab.guest;
 
 import dev.holdfast.cli.demo.DatabaseGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.lab.load.LoadSettings;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -91,23 +86,24 @@ final class PostgresGuest implements DemoGuest {
     public GuestSpec spec(String address, Path evidence, Duration interval) {
         PostgresPrograms programs = PostgresPrograms.find().orElseThrow(() -> Failure.badInput(missing().orElseThrow()));
         ReplicationPolicy usual = ReplicationPolicy.DEFAULT;
-        return new GuestSpec(
-                NAME,
-                List.of("/bin/sh", "-ec", SCRIPT.replace("${", "$${")),
-                Map.of("bin", programs.folder().toString(), "data", "${volume}/data", "address", "${address}",
-                        "port", "${port}", "evidence", open(evidence).toString()),
-                VolumeKind.ANY,
-                address,
-                PORT,
-                new ProbeSpec.Sql("jdbc:postgresql://${address}:${port}/postgres", DatabaseGuest.NAME, null, "SELECT 1",
-                        ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                new ReplicationPolicy(interval, usual.maxPause(), usual.keep()),
-                null,
-                RequestedState.STARTED,
-                NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE)
-                .running(programs.runAs(), null, null);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, NAME)
+                .set(GuestSpec::command, List.of("/bin/sh", "-ec", SCRIPT.replace("${", "$${")))
+                .set(GuestSpec::environment, Map.of("bin", programs.folder().toString(), "data", "${volume}/data", "address", "${address}",
+                        "port", "${port}", "evidence", open(evidence).toString()))
+                .set(GuestSpec::address, address)
+                .set(GuestSpec::port, PORT)
+                .set(GuestSpec::probe, ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, "jdbc:postgresql://${address}:${port}/postgres")
+                        .set(ProbeSpec.Sql::user, DatabaseGuest.NAME)
+                        .set(ProbeSpec.Sql::query, "SELECT 1")
+                        .build())
+                .set(GuestSpec::replication, usual.toBuilder()
+                        .set(ReplicationPolicy::interval, interval)
+                        .set(ReplicationPolicy::keepTargets, usual.keep())
+                        .build())
+                .set(GuestSpec::runAs, programs.runAs())
+                .build();
     }
 
     @Override

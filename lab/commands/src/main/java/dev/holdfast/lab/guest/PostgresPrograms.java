@@ -28,7 +28,9 @@ record PostgresPrograms(Path folder, RunAs runAs) {
         return Stream.concat(versions(), ELSEWHERE.stream())
                 .filter(folder -> Files.isExecutable(folder.resolve("postgres")) && Files.isExecutable(folder.resolve("initdb")))
                 .findFirst()
-                .map(folder -> new PostgresPrograms(folder, isRoot() ? new RunAs(USER, null) : null));
+                .map(folder -> new PostgresPrograms(folder, isRoot() ? RunAs.builder()
+                        .set(RunAs::user, USER)
+                        .build() : null));
     }
 
     static boolean isRoot() {

@@ -2,13 +2,8 @@ package dev.holdfast.lab.guest;
 
 import dev.holdfast.cli.demo.DatabaseGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.lab.demo.KeptBranch;
 import dev.holdfast.lab.load.LoadSettings;
 import java.io.IOException;
@@ -17,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.hsqldb.server.Server;
 
@@ -60,25 +54,25 @@ public final class ShopDatabase implements DemoGuest {
     @Override
     public GuestSpec spec(String address, Path evidence, Duration interval) {
         ReplicationPolicy usual = ReplicationPolicy.DEFAULT;
-        return new GuestSpec(
-                NAME,
-                List.of("${java}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-Xshare:auto",
+        return GuestSpec.builder()
+                .set(GuestSpec::name, NAME)
+                .set(GuestSpec::command, List.of("${java}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-Xshare:auto",
                         "--enable-native-access=ALL-UNNAMED", "-cp", classPath(),
                         DatabaseGuest.class.getName(), "--volume=${volume}", "--address=${address}", "--port=${port}",
-                        "--evidence=" + evidence),
-                Map.of(),
-                VolumeKind.ANY,
-                address,
-                PORT,
-                new ProbeSpec.Sql(
-                        "jdbc:hsqldb:hsql://${address}:${port}/" + DatabaseGuest.NAME,
-                        DatabaseGuest.NAME, DatabaseGuest.NAME, "VALUES 1", ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                new ReplicationPolicy(interval, usual.maxPause(), usual.keep()),
-                null,
-                RequestedState.STARTED,
-                NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
+                        "--evidence=" + evidence))
+                .set(GuestSpec::address, address)
+                .set(GuestSpec::port, PORT)
+                .set(GuestSpec::probe, ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, "jdbc:hsqldb:hsql://${address}:${port}/" + DatabaseGuest.NAME)
+                        .set(ProbeSpec.Sql::user, DatabaseGuest.NAME)
+                        .set(ProbeSpec.Sql::password, DatabaseGuest.NAME)
+                        .set(ProbeSpec.Sql::query, "VALUES 1")
+                        .build())
+                .set(GuestSpec::replication, usual.toBuilder()
+                        .set(ReplicationPolicy::interval, interval)
+                        .set(ReplicationPolicy::keepTargets, usual.keep())
+                        .build())
+                .build();
     }
 
     /** The two jars it needs: to open all hundred of the folder takes most of a second, and that is outage. */

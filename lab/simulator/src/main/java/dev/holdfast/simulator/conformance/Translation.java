@@ -31,9 +31,14 @@ final class Translation {
 
     /** Declared before it is sent to its node: one that is to be started is so only there. */
     GuestSpec spec(String id, Scenario.Service service) {
-        RestartPolicy restart = new RestartPolicy(
-                service.maxRestart(), Duration.ofMinutes(30), Duration.ofSeconds(1), Duration.ofSeconds(8),
-                service.maxRelocate(), Duration.ofHours(2), RestartPolicy.OnShutdown.START, Duration.ZERO);
+        RestartPolicy restart = RestartPolicy.builder()
+                .set(RestartPolicy::maxRestarts, service.maxRestart())
+                .set(RestartPolicy::window, Duration.ofMinutes(30))
+                .set(RestartPolicy::maxBackOff, Duration.ofSeconds(8))
+                .set(RestartPolicy::maxRelocations, service.maxRelocate())
+                .set(RestartPolicy::relocationWindow, Duration.ofHours(2))
+                .set(RestartPolicy::retryError, Duration.ZERO)
+                .build();
         RequestedState first =
                 service.state() == RequestedState.STARTED ? RequestedState.STOPPED : service.state();
         return Guests.of(guest(id), restart, REPLICATED, null, nodes(id, service), first);
@@ -41,9 +46,12 @@ final class Translation {
 
     private NodeRules nodes(String id, Scenario.Service service) {
         return ruleOf(id)
-                .map(rule -> new NodeRules(
-                        rule.strict() ? List.copyOf(rule.nodes().keySet()) : List.of(), preferred(rule, service),
-                        service.failback(), NodeRules.ANY.leaveUnfitPool()))
+                .map(rule -> NodeRules.builder()
+                        .set(NodeRules::allowed, rule.strict() ? List.copyOf(rule.nodes().keySet()) : List.of())
+                        .set(NodeRules::preferred, preferred(rule, service))
+                        .set(NodeRules::failback, service.failback())
+                        .set(NodeRules::leaveUnfitPool, NodeRules.ANY.leaveUnfitPool())
+                        .build())
                 .orElse(NodeRules.ANY);
     }
 

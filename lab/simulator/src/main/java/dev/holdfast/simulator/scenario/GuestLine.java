@@ -97,10 +97,17 @@ final class GuestLine {
     private CastGuest guest() {
         RestartPolicy usual = RestartPolicy.DEFAULT;
         try {
-            RestartPolicy restart = new RestartPolicy(
-                    restarts, usual.window(), backOff, usual.maxBackOff(), relocations, usual.relocationWindow());
+            RestartPolicy restart = usual.toBuilder()
+                    .set(RestartPolicy::maxRestarts, restarts)
+                    .set(RestartPolicy::backOff, backOff)
+                    .set(RestartPolicy::maxRelocations, relocations)
+                    .build();
             return new CastGuest(Guests.of(
-                    name, restart, replicated, maxDataLoss, new NodeRules(allowed, preferred, false, leavesUnfitPool),
+                    name, restart, replicated, maxDataLoss, NodeRules.builder()
+                            .set(NodeRules::allowed, allowed)
+                            .set(NodeRules::preferred, preferred)
+                            .set(NodeRules::leaveUnfitPool, leavesUnfitPool)
+                            .build(),
                     requested), startsOn);
         } catch (InvalidGuestSpec wrong) {
             throw new IllegalArgumentException("guest " + name + ": " + wrong.getMessage(), wrong);

@@ -3,14 +3,12 @@ package dev.holdfast.simulator.scenario;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Specifications of guests as a simulated cluster needs them: what they run is nobody's business. */
 public final class Guests {
@@ -33,10 +31,17 @@ public final class Guests {
     public static GuestSpec of(
             String name, RestartPolicy restart, Duration replicated, Duration maxDataLoss, NodeRules nodes,
             RequestedState requested) {
-        return new GuestSpec(
-                name, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, PORT,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), restart,
-                new ReplicationPolicy(replicated, Duration.ofMillis(500), 3), maxDataLoss, requested, nodes,
-                GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, PORT)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, restart)
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::interval, replicated))
+                .set(GuestSpec::maxDataLoss, maxDataLoss)
+                .set(GuestSpec::requestedState, requested)
+                .set(GuestSpec::nodes, nodes)
+                .build();
     }
 }

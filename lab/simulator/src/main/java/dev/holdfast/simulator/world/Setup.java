@@ -4,9 +4,7 @@ import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
@@ -21,8 +19,10 @@ final class Setup {
 
     static final String TOPIC_ID = "topic-1";
 
-    private static final RestartPolicy RESTART = new RestartPolicy(
-            2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(8), 1, Duration.ofHours(1));
+    private static final RestartPolicy RESTART = RestartPolicy.builder()
+            .set(RestartPolicy::maxRestarts, 2)
+            .set(RestartPolicy::maxBackOff, Duration.ofSeconds(8))
+            .build();
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
 
@@ -69,14 +69,19 @@ final class Setup {
 
     static GuestSpec guest(String name, Chance chance) {
         Duration maxDataLoss = chance.oneIn(4) ? Duration.ofSeconds(4) : null;
-        RestartPolicy restart = RESTART.with(
-                chance.oneIn(4) ? RestartPolicy.OnShutdown.STAY : RestartPolicy.OnShutdown.START,
-                chance.oneIn(4) ? Duration.ZERO : FIRST_RETRY);
-        return new GuestSpec(
-                name, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), restart,
-                new ReplicationPolicy(Duration.ofSeconds(2), Duration.ofMillis(500), 3), maxDataLoss,
-                RequestedState.STARTED, new NodeRules(List.of(), List.of(), false, !chance.oneIn(4)),
-                GuestSpec.DEFAULT_STOP_GRACE);
+        RestartPolicy restart = RESTART
+                .with(RestartPolicy::onShutdown, chance.oneIn(4) ? RestartPolicy.OnShutdown.STAY : RestartPolicy.OnShutdown.START)
+                .with(RestartPolicy::retryError, chance.oneIn(4) ? Duration.ZERO : FIRST_RETRY);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, restart)
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::interval, Duration.ofSeconds(2)))
+                .set(GuestSpec::maxDataLoss, maxDataLoss)
+                .set(GuestSpec::nodes, NodeRules.ANY.with(NodeRules::leaveUnfitPool, !chance.oneIn(4)))
+                .build();
     }
 }

@@ -7,9 +7,7 @@ import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
@@ -64,13 +62,18 @@ final class Given {
     }
 
     static GuestSpec spec(String guest) {
-        return new GuestSpec(
-                guest, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                new RestartPolicy(
-                        2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(8), 1, Duration.ofHours(1)),
-                new ReplicationPolicy(Duration.ofSeconds(2), Duration.ofMillis(500), 3), null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, guest)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, RestartPolicy.builder()
+                        .set(RestartPolicy::maxRestarts, 2)
+                        .set(RestartPolicy::maxBackOff, Duration.ofSeconds(8))
+                        .build())
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::interval, Duration.ofSeconds(2)))
+                .build();
     }
 
     /** A guest that is wanted and stands still. */

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Each action does what it says, and nothing else happens. */
 class ScriptedRunTest {
 
-    private static final RestartPolicy ONCE_EACH = new RestartPolicy(
-            1, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1, Duration.ofHours(1));
+    private static final RestartPolicy ONCE_EACH = RestartPolicy.DEFAULT.with(RestartPolicy::maxRestarts, 1);
 
     private final ScriptedRun run = new ScriptedRun(Setting.of(List.of("a", "b", "c"), Timing.FAST));
 

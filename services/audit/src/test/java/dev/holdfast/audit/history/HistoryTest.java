@@ -12,6 +12,7 @@ import dev.holdfast.audit.why.Why;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.DrillGuest;
 import dev.holdfast.core.message.OperatorCommand.DrillNode;
@@ -56,7 +57,7 @@ class HistoryTest {
         };
         run.powerOnAll();
         run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named("web")));
-        run.at(Duration.ofSeconds(6), new Action.Declare(Guests.named("db").rehearsed(DrillPolicy.PULL)));
+        run.at(Duration.ofSeconds(6), new Action.Declare(Guests.named("db").with(GuestSpec::drill, DrillPolicy.PULL)));
         run.runUntil(QUIET);
         String first = run.runner("db").orElseThrow();
         then.accept(new Action.Ask(new DrillNode(first, null)));

@@ -6,6 +6,7 @@ import dev.holdfast.audit.Recorded;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.timeline.Lanes;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand.RenameGuest;
@@ -47,7 +48,7 @@ class RenamedGuestTest {
         cluster.at(30 * SECOND, () -> cluster.ask(new Switchover("db", "c")));
         cluster.at(45 * SECOND, () -> cluster.ask(new RequestStop("db")));
         cluster.at(50 * SECOND, () -> cluster.ask(new RenameGuest("db", "shop", false)));
-        cluster.at(55 * SECOND, () -> cluster.declare(Guests.named("db").requested(RequestedState.STOPPED)));
+        cluster.at(55 * SECOND, () -> cluster.declare(Guests.named("db").with(GuestSpec::requestedState, RequestedState.STOPPED)));
         cluster.runUntil(60 * SECOND);
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.audit.receipt;
 
 import dev.holdfast.audit.Recorded;
 import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.GuestPhase;
@@ -29,7 +30,7 @@ final class Told {
 
     Told() {
         run.powerOnAll();
-        run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named("db").rehearsed(DrillPolicy.PULL)));
+        run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named("db").with(GuestSpec::drill, DrillPolicy.PULL)));
         run.runUntil(BEGINS);
     }
 

@@ -48,27 +48,16 @@ final class CopySpec {
             values.command("probe.command", probe.command());
         }
         rememberPasswords();
-        this.spec = new GuestSpec(
-                stored.name(),
-                stored.command(),
-                environment(),
-                stored.volume(),
-                stored.address(),
-                stored.port(),
-                probe(settings),
-                stored.restart(),
-                stored.replication(),
-                null,
-                stored.requestedState(),
-                stored.nodes(),
-                stored.stopGrace(),
-                stored.drill(),
-                null,
-                null,
-                null,
-                machine(),
-                null,
-                stored.storedAs());
+        this.spec = stored.toBuilder()
+                .set(GuestSpec::environment, environment())
+                .set(GuestSpec::probe, probe(settings))
+                .set(GuestSpec::maxDataLoss, null)
+                .set(GuestSpec::network, null)
+                .set(GuestSpec::runAs, null)
+                .set(GuestSpec::limits, null)
+                .set(GuestSpec::machine, machine())
+                .set(GuestSpec::backup, null)
+                .build();
     }
 
     /** As it runs in the sandbox. */
@@ -132,21 +121,31 @@ final class CopySpec {
         // A limit that was raised after a failed proof must count for that backup too.
         Duration startWithin = Collections.max(
                 List.of(given.startWithin(), present.probe().timing().startWithin()));
-        ProbeTiming timing = new ProbeTiming(INTERVAL, timeout, given.failuresBeforeDown(), startWithin);
+        ProbeTiming timing = ProbeTiming.builder()
+                .set(ProbeTiming::interval, INTERVAL)
+                .set(ProbeTiming::timeout, timeout)
+                .set(ProbeTiming::failuresBeforeDown, given.failuresBeforeDown())
+                .set(ProbeTiming::startWithin, startWithin)
+                .build();
         if (stored.probe() instanceof ProbeSpec.Sql sql && sql.password() != null && isNodesFile(sql.password())) {
-            return new ProbeSpec.Sql(
-                    sql.url(), sql.user(), handedOver("probe.password", sql.password()), sql.query(), timing);
+            return sql.toBuilder()
+                    .set(ProbeSpec.Sql::password, handedOver("probe.password", sql.password()))
+                    .set(ProbeSpec.Sql::timing, timing)
+                    .build();
         }
         return timed(stored.probe(), timing);
     }
 
     private static ProbeSpec timed(ProbeSpec probe, ProbeTiming timing) {
         return switch (probe) {
-            case ProbeSpec.Tcp _ -> new ProbeSpec.Tcp(timing);
-            case ProbeSpec.Agent _ -> new ProbeSpec.Agent(timing);
-            case ProbeSpec.Command command -> new ProbeSpec.Command(command.command(), timing);
-            case ProbeSpec.Http http -> new ProbeSpec.Http(http.path(), http.leastStatus(), http.mostStatus(), timing);
-            case ProbeSpec.Sql sql -> new ProbeSpec.Sql(sql.url(), sql.user(), sql.password(), sql.query(), timing);
+            case ProbeSpec.Tcp _ -> ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, timing);
+            case ProbeSpec.Agent _ -> ProbeSpec.Agent.builder().set(ProbeSpec.Agent::timing, timing).build();
+            case ProbeSpec.Command command -> ProbeSpec.Command.builder()
+                    .set(ProbeSpec.Command::command, command.command())
+                    .set(ProbeSpec.Command::timing, timing)
+                    .build();
+            case ProbeSpec.Http http -> http.with(ProbeSpec.Http::timing, timing);
+            case ProbeSpec.Sql sql -> sql.with(ProbeSpec.Sql::timing, timing);
         };
     }
 
@@ -177,16 +176,6 @@ final class CopySpec {
         List<MachineDisk> disks = machine.disks().stream()
                 .filter(disk -> !disk.file().startsWith("/") || discs.contains(Path.of(disk.file())))
                 .toList();
-        return new MachineSpec(
-                machine.memoryBytes(),
-                machine.cpus(),
-                machine.cpu(),
-                machine.type(),
-                machine.firmware(),
-                disks,
-                machine.network(),
-                machine.agent(),
-                machine.clock(),
-                machine.accelerator());
+        return machine.with(MachineSpec::disks, disks);
     }
 }

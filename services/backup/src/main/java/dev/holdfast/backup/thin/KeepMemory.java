@@ -49,7 +49,11 @@ record KeepMemory(Path file) {
         try {
             List<Duration> parts =
                     Files.readAllLines(file).stream().map(Duration::parse).toList();
-            return Optional.of(new BackupKeep(parts.get(0), parts.get(1), parts.get(2)));
+            return Optional.of(BackupKeep.builder()
+                    .set(BackupKeep::daily, parts.get(0))
+                    .set(BackupKeep::weekly, parts.get(1))
+                    .set(BackupKeep::monthly, parts.get(2))
+                    .build());
         } catch (NoSuchFileException first) {
             return Optional.empty();
         } catch (DateTimeParseException | IndexOutOfBoundsException | IllegalArgumentException damaged) {

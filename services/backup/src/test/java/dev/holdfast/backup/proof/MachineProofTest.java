@@ -44,7 +44,7 @@ class MachineProofTest {
     @Tag("release")
     void aMachineWithUefiAnswersAtAForwardedPort() throws Exception {
         assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http")
-                .at("10.77.0.50"));
+                .with(GuestSpec::address, "10.77.0.50"));
     }
 
     @Test

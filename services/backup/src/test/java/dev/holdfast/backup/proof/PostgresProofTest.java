@@ -6,7 +6,6 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.host.process.NativeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ class PostgresProofTest {
         Assumptions.assumeTrue(NativeCalls.effectiveUser() == 0, "only root can run a program as postgres");
         node = new ProofNode(folder);
         example = ProofNode.spec(Files.readString(Path.of("../../infra/examples/postgresql.yaml")))
-                .at("10.77.0.50");
+                .with(GuestSpec::address, "10.77.0.50");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
         Path password = Files.writeString(node.data.resolve("password"), "from-a-file\n");
         ProofNode.run("chown", "-R", "postgres:", node.data.toString());
@@ -70,12 +69,12 @@ class PostgresProofTest {
 
     @Test
     void itAnswersAQueryWithAPasswordFromAFile() throws Exception {
-        Proof proof = node.prove(example.probed(new ProbeSpec.Sql(
-                "jdbc:postgresql://${address}:${port}/postgres",
-                "postgres",
-                "secret-file:" + node.cluster.resolve("password"),
-                "SELECT count(*) FROM pg_class",
-                ProbeTiming.DEFAULT)));
+        Proof proof = node.prove(example.with(GuestSpec::probe, ProbeSpec.Sql.builder()
+                .set(ProbeSpec.Sql::url, "jdbc:postgresql://${address}:${port}/postgres")
+                .set(ProbeSpec.Sql::user, "postgres")
+                .set(ProbeSpec.Sql::password, "secret-file:" + node.cluster.resolve("password"))
+                .set(ProbeSpec.Sql::query, "SELECT count(*) FROM pg_class")
+                .build()));
 
         assertThat(proof.verdict()).as(proof.detail()).isEqualTo(Verdict.PROVEN);
     }

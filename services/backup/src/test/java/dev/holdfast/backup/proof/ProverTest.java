@@ -144,8 +144,13 @@ class ProverTest {
         Path key = Files.writeString(node.cluster.resolve("key"), "the node's own");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         GuestSpec inEnvironment = ProofNode.script("true", "environment: {KEY: 'secret-file:%s'}".formatted(key));
-        GuestSpec inProbe = SHOP.probed(
-                new ProbeSpec.Sql("jdbc:hsqldb:mem:x", "a", "secret-file:" + key, "VALUES 1", ProbeTiming.DEFAULT));
+        GuestSpec inProbe = SHOP.with(GuestSpec::probe, 
+                ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, "jdbc:hsqldb:mem:x")
+                        .set(ProbeSpec.Sql::user, "a")
+                        .set(ProbeSpec.Sql::password, "secret-file:" + key)
+                        .set(ProbeSpec.Sql::query, "VALUES 1")
+                        .build());
 
         assertNotProven(
                 node.prove(inEnvironment, SHOP, ProofNode.ID, false),
@@ -190,8 +195,8 @@ class ProverTest {
     void aCopyGetsTheLongerStartLimitOfTheBackupAndOfTheGuestNow() throws Exception {
         Duration hour = Duration.ofHours(1);
         ProbeTiming usual = SHOP.probe().timing();
-        GuestSpec slow = SHOP.probed(new ProbeSpec.Tcp(
-                new ProbeTiming(usual.interval(), usual.timeout(), usual.failuresBeforeDown(), hour)));
+        GuestSpec slow = SHOP.with(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT
+                .with(ProbeSpec.Tcp::timing, usual.with(ProbeTiming::startWithin, hour)));
 
         assertThat(List.of(
                         new CopySpec(SHOP, slow, node, node.settings), new CopySpec(slow, SHOP, node, node.settings)))

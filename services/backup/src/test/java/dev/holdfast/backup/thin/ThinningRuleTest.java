@@ -22,7 +22,11 @@ class ThinningRuleTest {
 
     private static final Instant NOW = Instant.parse("2025-12-31T12:00:00Z");
     private static final Instant NEW_YEAR = Instant.parse("2025-01-01T02:00:00Z");
-    private static final BackupKeep NOTHING = new BackupKeep(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    private static final BackupKeep NOTHING = BackupKeep.builder()
+            .set(BackupKeep::daily, Duration.ZERO)
+            .set(BackupKeep::weekly, Duration.ZERO)
+            .set(BackupKeep::monthly, Duration.ZERO)
+            .build();
 
     private final List<Arrival> arrivals = new ArrayList<>();
     private final Map<String, Verdict> log = new HashMap<>();

@@ -41,9 +41,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ThinningTest {
 
-    private static final BackupKeep NOTHING = new BackupKeep(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    private static final BackupKeep NOTHING = BackupKeep.builder()
+            .set(BackupKeep::daily, Duration.ZERO)
+            .set(BackupKeep::weekly, Duration.ZERO)
+            .set(BackupKeep::monthly, Duration.ZERO)
+            .build();
     private static final BackupKeep THIRTY_YEARS_OF_DAYS =
-            new BackupKeep(Duration.ofDays(30 * 365), Duration.ZERO, Duration.ZERO);
+            BackupKeep.builder()
+                    .set(BackupKeep::daily, Duration.ofDays(30 * 365))
+                    .set(BackupKeep::weekly, Duration.ZERO)
+                    .set(BackupKeep::monthly, Duration.ZERO)
+                    .build();
     private static final int DATA_BYTES = 300_000;
 
     private final TestTarget target = TestTarget.create();

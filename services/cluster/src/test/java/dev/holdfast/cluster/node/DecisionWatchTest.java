@@ -11,12 +11,8 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
@@ -62,10 +58,13 @@ class DecisionWatchTest {
             23, new Cause(Rule.R6_SILENCE, new Position("node.heartbeats", 7), 7, List.of()),
             new NodeEvent.NodeFenced("b", new Incarnation(1, 1), "silent for 11 s"));
 
-    private static final GuestSpec DB = new GuestSpec(
-            "db", List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-            RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
-            GuestSpec.DEFAULT_STOP_GRACE);
+    private static final GuestSpec DB = GuestSpec.builder()
+            .set(GuestSpec::name, "db")
+            .set(GuestSpec::command, List.of("run"))
+            .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+            .set(GuestSpec::port, 9000)
+            .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+            .build();
 
     private final Codecs codecs = Codecs.derivingIds();
     private final RecordEncoder encoder =

@@ -42,19 +42,11 @@ class SecretsTest {
                 null,
                 new GuestEvent.GuestDeclared(
                         name,
-                        new GuestSpec(
-                                name,
-                                plain.command(),
-                                Map.of("ANYTHING", value),
-                                plain.volume(),
-                                null,
-                                plain.port(),
-                                plain.probe(),
-                                plain.restart(),
-                                plain.replication(),
-                                null,
-                                plain.requestedState(),
-                                plain.nodes(),
-                                plain.stopGrace())));
+                        plain.toBuilder()
+                                .set(GuestSpec::name, name)
+                                .set(GuestSpec::environment, Map.of("ANYTHING", value))
+                                .set(GuestSpec::address, null)
+                                .set(GuestSpec::maxDataLoss, null)
+                                .build()));
     }
 }

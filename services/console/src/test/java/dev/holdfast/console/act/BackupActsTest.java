@@ -11,8 +11,8 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.fold.Fold;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.messaging.security.Role;
@@ -33,9 +33,13 @@ class BackupActsTest {
 
     @BeforeEach
     void makeTheFirstBackup() {
-        BackupPolicy policy = new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, null);
+        BackupPolicy policy = BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, Duration.ofDays(1))
+                .set(BackupPolicy::prove, null)
+                .build();
         desk.happen(
-                new Action.Declare(desk.state.guests().get("db").spec().backedUp(policy)),
+                new Action.Declare(desk.state.guests().get("db").spec().with(GuestSpec::backup, policy)),
                 cluster -> cluster.guests().get("db").backupsOrNone().order() != null);
         BackupOrder order = order();
         Backup backup = new Backup(

@@ -48,20 +48,12 @@ class HistoryRoutesTest {
         GuestSpec plain = Guests.named("db");
         cluster = new RecordedCluster(
                 folder,
-                new GuestSpec(
-                        plain.name(),
-                        List.of("run", SECRET),
-                        Map.of("ANYTHING", SECRET),
-                        plain.volume(),
-                        null,
-                        plain.port(),
-                        plain.probe(),
-                        plain.restart(),
-                        plain.replication(),
-                        null,
-                        plain.requestedState(),
-                        plain.nodes(),
-                        plain.stopGrace()));
+                plain.toBuilder()
+                        .set(GuestSpec::command, List.of("run", SECRET))
+                        .set(GuestSpec::environment, Map.of("ANYTHING", SECRET))
+                        .set(GuestSpec::address, null)
+                        .set(GuestSpec::maxDataLoss, null)
+                        .build());
         String first = cluster.run.runner("db").orElseThrow();
         cluster.then(new Action.PowerOff(first));
         cluster.reason = "<img src=x> password=typed bad licence " + SECRET;
@@ -172,20 +164,13 @@ class HistoryRoutesTest {
                     .filter(text -> text.length() >= 8)
                     .findFirst()
                     .orElseThrow();
-            other.then(new Action.Declare(new GuestSpec(
-                    "web",
-                    plain.command(),
-                    Map.of("ANYTHING", says),
-                    plain.volume(),
-                    null,
-                    plain.port() + 1,
-                    plain.probe(),
-                    plain.restart(),
-                    plain.replication(),
-                    null,
-                    plain.requestedState(),
-                    plain.nodes(),
-                    plain.stopGrace())));
+            other.then(new Action.Declare(plain.toBuilder()
+                    .set(GuestSpec::name, "web")
+                    .set(GuestSpec::environment, Map.of("ANYTHING", says))
+                    .set(GuestSpec::address, null)
+                    .set(GuestSpec::port, plain.port() + 1)
+                    .set(GuestSpec::maxDataLoss, null)
+                    .build()));
 
             assertThat(other.settled(hour).lanes())
                     .flatExtracting(Lanes.Lane::spans)

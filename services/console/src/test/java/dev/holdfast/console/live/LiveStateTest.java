@@ -235,20 +235,11 @@ class LiveStateTest {
     void theValuesOfAnEarlierSpecificationStayMaskedAfterItsDecisionIsForgotten() {
         follow();
         GuestSpec plain = Guests.named("gone");
-        GuestSpec gone = new GuestSpec(
-                plain.name(),
-                plain.command(),
-                Map.of("LICENCE", "marked-value"),
-                plain.volume(),
-                null,
-                plain.port(),
-                plain.probe(),
-                plain.restart(),
-                plain.replication(),
-                null,
-                plain.requestedState(),
-                plain.nodes(),
-                plain.stopGrace());
+        GuestSpec gone = plain.toBuilder()
+                .set(GuestSpec::environment, Map.of("LICENCE", "marked-value"))
+                .set(GuestSpec::address, null)
+                .set(GuestSpec::maxDataLoss, null)
+                .build();
         take(List.of(
                 record(CLUSTER_EVENTS, "gone", new Decision(1, null, new GuestEvent.GuestDeclared("gone", gone)))));
         live.lost("The log does not answer.");

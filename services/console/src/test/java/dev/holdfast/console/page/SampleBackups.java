@@ -8,8 +8,8 @@ import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
@@ -28,7 +28,11 @@ final class SampleBackups {
     private static final long MIB = 1 << 20;
     private static final Instant NOW = SampleReadings.well().at();
     private static final BackupPolicy DAILY =
-            new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
+            BackupPolicy.builder()
+                    .set(BackupPolicy::to, "vault")
+                    .set(BackupPolicy::every, Duration.ofDays(1))
+                    .set(BackupPolicy::prove, Duration.ofDays(7))
+                    .build();
     private static final TargetFacts VAULT = new TargetFacts(true, 40_000 * MIB, NOW.minus(Duration.ofHours(15)));
     private static final List<Backup> RECENT =
             IntStream.range(0, 6).mapToObj(SampleBackups::backup).toList();
@@ -126,7 +130,7 @@ final class SampleBackups {
     private static GuestState with(GuestState was, Backups backups) {
         return new GuestState(
                 was.name(),
-                was.spec().backedUp(DAILY),
+                was.spec().with(GuestSpec::backup, DAILY),
                 was.requested(),
                 false,
                 was.phase(),

@@ -9,10 +9,7 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
@@ -174,20 +171,22 @@ public final class SampleReadings {
 
     private static GuestSpec spec(String name) {
         boolean isBilling = name.equals("billing");
-        return new GuestSpec(
-                name,
-                List.of("run", SECRET),
-                Map.of("LICENCE", SECRET),
-                VolumeKind.DIRECTORY,
-                null,
-                9000,
-                new ProbeSpec.Sql("jdbc:postgresql://db/" + SECRET, "app", SECRET, "select 1", ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                new ReplicationPolicy(Duration.ofSeconds(isBilling ? 20 : 5), Duration.ofMillis(500), 3),
-                isBilling ? Duration.ofSeconds(1) : null,
-                RequestedState.STARTED,
-                isBilling ? new NodeRules(List.of(), List.of("a"), false, true) : NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name)
+                .set(GuestSpec::command, List.of("run", SECRET))
+                .set(GuestSpec::environment, Map.of("LICENCE", SECRET))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, "jdbc:postgresql://db/" + SECRET)
+                        .set(ProbeSpec.Sql::user, "app")
+                        .set(ProbeSpec.Sql::password, SECRET)
+                        .set(ProbeSpec.Sql::query, "select 1")
+                        .build())
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::interval, Duration.ofSeconds(isBilling ? 20 : 5)))
+                .set(GuestSpec::maxDataLoss, isBilling ? Duration.ofSeconds(1) : null)
+                .set(GuestSpec::nodes, isBilling ? NodeRules.ANY.with(NodeRules::preferred, List.of("a")) : NodeRules.ANY)
+                .build();
     }
 
     private static Map<String, Reading> run() {

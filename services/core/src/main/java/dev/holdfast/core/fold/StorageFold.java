@@ -2,6 +2,7 @@ package dev.holdfast.core.fold;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.StorageEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Runner;
@@ -53,7 +54,10 @@ public final class StorageFold {
     private static ClusterState rename(ClusterState state, StorageEvent.GuestRenamed event) {
         GuestEdit edit = state.guests().get(event.from()).edit();
         edit.name = event.guest();
-        edit.spec = edit.spec.named(event.guest(), event.storedAs());
+        edit.spec = edit.spec.toBuilder()
+                .set(GuestSpec::name, event.guest())
+                .set(GuestSpec::storedAs, event.storedAs())
+                .build();
         edit.waiting = null;
         // As with a stop and a start by hand, it is no outage unless a node was lost.
         if (edit.outage != null && edit.outage.suspected() == null && edit.outage.fenced() == null) {

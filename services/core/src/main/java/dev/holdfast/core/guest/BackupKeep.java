@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 
 /**
@@ -9,12 +11,11 @@ import java.time.Duration;
  * @param weekly how far back each week keeps one
  * @param monthly how far back each month keeps one
  */
-public record BackupKeep(Duration daily, Duration weekly, Duration monthly) {
+public record BackupKeep(Duration daily, Duration weekly, Duration monthly) implements Buildable<BackupKeep> {
 
     private static final Duration LONGEST = Duration.ofDays(30 * 366);
 
-    public static final BackupKeep DEFAULT =
-            new BackupKeep(Duration.ofDays(14), Duration.ofDays(56), Duration.ofDays(365));
+    public static final BackupKeep DEFAULT = builder().build();
 
     public BackupKeep {
         new Checks()
@@ -22,5 +23,12 @@ public record BackupKeep(Duration daily, Duration weekly, Duration monthly) {
                 .between("weekly", weekly, Duration.ZERO, LONGEST)
                 .between("monthly", monthly, Duration.ZERO, LONGEST)
                 .refuseIfAny();
+    }
+
+    public static RecordBuilder<BackupKeep> builder() {
+        return RecordBuilder.of(BackupKeep.class)
+                .set(BackupKeep::daily, Duration.ofDays(14))
+                .set(BackupKeep::weekly, Duration.ofDays(56))
+                .set(BackupKeep::monthly, Duration.ofDays(365));
     }
 }

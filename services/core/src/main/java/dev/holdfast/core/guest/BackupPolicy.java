@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -14,7 +16,8 @@ import java.util.regex.Pattern;
  * @param at time of day of a backup, as 02:30; {@code null} means any time
  * @param zone time zone of that time; {@code null} means UTC. Only its form is checked here: which zones exist differs between JVMs
  */
-public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove, String at, String zone) {
+public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove, String at, String zone)
+        implements Buildable<BackupPolicy> {
 
     public static final Duration DEFAULT_EVERY = Duration.ofHours(24);
     public static final Duration DEFAULT_PROVE = Duration.ofDays(7);
@@ -54,6 +57,13 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
         checks.refuseIfAny();
     }
 
+    public static RecordBuilder<BackupPolicy> builder() {
+        return RecordBuilder.of(BackupPolicy.class)
+                .set(BackupPolicy::every, DEFAULT_EVERY)
+                .set(BackupPolicy::keep, BackupKeep.DEFAULT)
+                .set(BackupPolicy::prove, DEFAULT_PROVE);
+    }
+
     private static boolean fitsDays(Duration every) {
         long minutes = every.toMinutes();
         long day = Duration.ofDays(1).toMinutes();
@@ -63,10 +73,5 @@ public record BackupPolicy(String to, Duration every, BackupKeep keep, Duration 
     /** Whether both have their backups at the same moments. */
     public boolean hasTimesOf(BackupPolicy other) {
         return every.equals(other.every) && Objects.equals(at, other.at) && Objects.equals(zone, other.zone);
-    }
-
-    /** One without a time of day. */
-    public BackupPolicy(String to, Duration every, BackupKeep keep, Duration prove) {
-        this(to, every, keep, prove, null, null);
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,7 +15,8 @@ import java.util.List;
  * @param timeout   a command that takes longer is killed and has failed, 100 ms to 1 m
  * @param onFailure what becomes of the snapshot if freezing failed
  */
-public record FreezeHook(List<String> freeze, List<String> thaw, Duration timeout, OnFailure onFailure) {
+public record FreezeHook(List<String> freeze, List<String> thaw, Duration timeout, OnFailure onFailure)
+        implements Buildable<FreezeHook> {
 
     /** What becomes of a snapshot whose freeze command failed or took too long. */
     public enum OnFailure {
@@ -36,5 +39,11 @@ public record FreezeHook(List<String> freeze, List<String> thaw, Duration timeou
                 .refuseIfAny();
         freeze = List.copyOf(freeze);
         thaw = List.copyOf(thaw);
+    }
+
+    public static RecordBuilder<FreezeHook> builder() {
+        return RecordBuilder.of(FreezeHook.class)
+                .set(FreezeHook::timeout, DEFAULT_TIMEOUT)
+                .set(FreezeHook::onFailure, OnFailure.TAKE);
     }
 }

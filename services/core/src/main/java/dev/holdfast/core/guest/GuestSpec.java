@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +44,8 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
                         String address, int port, ProbeSpec probe, RestartPolicy restart,
                         ReplicationPolicy replication, Duration maxDataLoss, RequestedState requestedState,
                         NodeRules nodes, Duration stopGrace, DrillPolicy drill, GuestNetwork network,
-                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup, String storedAs) {
+                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup, String storedAs)
+        implements Buildable<GuestSpec> {
 
     /** Stop grace of a spec that names none. */
     public static final Duration DEFAULT_STOP_GRACE = Duration.ofSeconds(10);
@@ -86,85 +89,20 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
     }
 
-    /** One with which no more than an orderly move may be rehearsed, as of a spec that does not say. */
-    public GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
-                     String address, int port, ProbeSpec probe, RestartPolicy restart, ReplicationPolicy replication,
-                     Duration maxDataLoss, RequestedState requestedState, NodeRules nodes, Duration stopGrace) {
-        this(name, command, environment, volume, address, port, probe, restart, replication, maxDataLoss,
-                requestedState, nodes, stopGrace, DrillPolicy.SWITCHOVER, null, null, null, null);
-    }
-
-    /** One whose data is kept under its name. */
-    public GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
-                     String address, int port, ProbeSpec probe, RestartPolicy restart, ReplicationPolicy replication,
-                     Duration maxDataLoss, RequestedState requestedState, NodeRules nodes, Duration stopGrace,
-                     DrillPolicy drill, GuestNetwork network, RunAs runAs, ResourceLimits limits, MachineSpec machine,
-                     BackupPolicy backup) {
-        this(name, command, environment, volume, address, port, probe, restart, replication, maxDataLoss,
-                requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, null);
-    }
-
-    /** One without backups. */
-    public GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
-                     String address, int port, ProbeSpec probe, RestartPolicy restart, ReplicationPolicy replication,
-                     Duration maxDataLoss, RequestedState requestedState, NodeRules nodes, Duration stopGrace,
-                     DrillPolicy drill, GuestNetwork network, RunAs runAs, ResourceLimits limits, MachineSpec machine) {
-        this(name, command, environment, volume, address, port, probe, restart, replication, maxDataLoss,
-                requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, null);
+    public static RecordBuilder<GuestSpec> builder() {
+        return RecordBuilder.of(GuestSpec.class)
+                .set(GuestSpec::volume, VolumeKind.ANY)
+                .set(GuestSpec::restart, RestartPolicy.DEFAULT)
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT)
+                .set(GuestSpec::requestedState, RequestedState.STARTED)
+                .set(GuestSpec::nodes, NodeRules.ANY)
+                .set(GuestSpec::stopGrace, DEFAULT_STOP_GRACE)
+                .set(GuestSpec::drill, DrillPolicy.SWITCHOVER);
     }
 
     /** The name of its volumes and of its repository of backups, from which its MAC addresses follow. A rename keeps it. */
     public String storageName() {
         return storedAs == null ? name : storedAs;
-    }
-
-    /** The same guest under that name, with its data under that storage name. */
-    public GuestSpec named(String newName, String storageName) {
-        return new GuestSpec(newName, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storageName);
-    }
-
-    /** The same guest with other backups; {@code null} for none. */
-    public GuestSpec backedUp(BackupPolicy policy) {
-        return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, policy, storedAs);
-    }
-
-    /** The same guest with another requested state. */
-    public GuestSpec requested(RequestedState state) {
-        return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, state, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storedAs);
-    }
-
-    /** The same guest at another address, for example the one the cluster assigned. */
-    public GuestSpec at(String newAddress) {
-        return new GuestSpec(name, command, environment, volume, newAddress, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storedAs);
-    }
-
-    /** The same guest with which other things may be rehearsed. */
-    public GuestSpec rehearsed(DrillPolicy policy) {
-        return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, policy, network, runAs, limits, machine, backup, storedAs);
-    }
-
-    /** The same guest, asked in another way whether it answers. */
-    public GuestSpec probed(ProbeSpec other) {
-        return new GuestSpec(name, command, environment, volume, address, port, other, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, network, runAs, limits, machine, backup, storedAs);
-    }
-
-    /** The same guest whose address the machine that runs it adds there. */
-    public GuestSpec on(GuestNetwork addedTo) {
-        return new GuestSpec(name, command, environment, volume, address, port, probe, restart, replication,
-                maxDataLoss, requestedState, nodes, stopGrace, drill, addedTo, runAs, limits, machine, backup, storedAs);
-    }
-
-    /** The same guest with another account, limits, or machine; each may be {@code null}. */
-    public GuestSpec running(RunAs account, ResourceLimits within, MachineSpec asMachine) {
-        return new GuestSpec(name, asMachine == null ? command : List.of(), environment, volume, address, port, probe, restart,
-                replication, maxDataLoss, requestedState, nodes, stopGrace, drill, network, account, within, asMachine, backup,
-                storedAs);
     }
 
     /** Whether the guest may be placed on the node: it is allowed there, and its volume is sent there. */

@@ -1,5 +1,8 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
+
 /**
  * A disk of a virtual machine, or a disc in its drive.
  *
@@ -9,7 +12,7 @@ package dev.holdfast.core.guest;
  * @param kind      whether it is written to
  * @param sizeBytes an empty disk of this size is made if there is none; {@code null}: it has to be there
  */
-public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes) {
+public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes) implements Buildable<MachineDisk> {
 
     /** Windows has no drivers for virtio and scsi until they are installed in it. */
     public enum Bus { VIRTIO, SCSI, SATA }
@@ -27,5 +30,11 @@ public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes) {
                 .that(sizeBytes == null || sizeBytes >= 1L << 20 && sizeBytes <= 64L << 40 && sizeBytes % 512 == 0, "size",
                         sizeBytes == null ? null : ByteSizeText.of(sizeBytes), "must be 1MiB to 64TiB")
                 .refuseIfAny();
+    }
+
+    public static RecordBuilder<MachineDisk> builder() {
+        return RecordBuilder.of(MachineDisk.class)
+                .set(MachineDisk::bus, Bus.VIRTIO)
+                .set(MachineDisk::kind, Kind.DISK);
     }
 }

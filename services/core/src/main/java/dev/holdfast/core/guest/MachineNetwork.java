@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +15,8 @@ import java.util.regex.Pattern;
  * @param mac     its hardware address, the same on every node; {@code null}: one that follows from the guest's name
  * @param model   how the machine sees it
  */
-public record MachineNetwork(String bridge, Map<String, Integer> forward, String mac, Model model) {
+public record MachineNetwork(String bridge, Map<String, Integer> forward, String mac, Model model)
+        implements Buildable<MachineNetwork> {
 
     /** Windows has no driver for virtio until it is installed in it. */
     public enum Model { VIRTIO, E1000E, E1000 }
@@ -39,5 +42,9 @@ public record MachineNetwork(String bridge, Map<String, Integer> forward, String
                         "must be a port, 1 to 65535")
                 .between("forward." + outside, inside, 1, 65_535));
         checks.refuseIfAny();
+    }
+
+    public static RecordBuilder<MachineNetwork> builder() {
+        return RecordBuilder.of(MachineNetwork.class).set(MachineNetwork::model, Model.VIRTIO);
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.util.List;
 
 /**
@@ -20,7 +22,7 @@ import java.util.List;
  */
 public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, Firmware firmware, List<MachineDisk> disks,
                           List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator,
-                          boolean freeze) {
+                          boolean freeze) implements Buildable<MachineSpec> {
 
     /** What boots a machine. */
     public enum Firmware { BIOS, UEFI }
@@ -43,9 +45,13 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
         checks.refuseIfAny();
     }
 
-    /** One whose agent freezes it for a snapshot. */
-    public MachineSpec(long memoryBytes, int cpus, String cpu, String type, Firmware firmware, List<MachineDisk> disks,
-                       List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator) {
-        this(memoryBytes, cpus, cpu, type, firmware, disks, network, agent, clock, accelerator, true);
+    public static RecordBuilder<MachineSpec> builder() {
+        return RecordBuilder.of(MachineSpec.class)
+                .set(MachineSpec::cpus, 1)
+                .set(MachineSpec::cpu, "host")
+                .set(MachineSpec::firmware, Firmware.BIOS)
+                .set(MachineSpec::clock, HardwareClock.UTC)
+                .set(MachineSpec::accelerator, Accelerator.KVM)
+                .set(MachineSpec::freeze, true);
     }
 }

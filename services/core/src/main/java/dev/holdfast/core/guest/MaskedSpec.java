@@ -57,31 +57,37 @@ public final class MaskedSpec {
     private static GuestSpec changed(GuestSpec spec, BinaryOperator<String> change) {
         Map<String, String> environment = new TreeMap<>(spec.environment());
         environment.replaceAll((name, value) -> change.apply("environment." + name, value));
-        return new GuestSpec(
-                spec.name(), changed("command", spec.command(), change), environment, spec.volume(), spec.address(), spec.port(),
-                changed(spec.probe(), change), spec.restart(), changed(spec.replication(), change), spec.maxDataLoss(),
-                spec.requestedState(), spec.nodes(), spec.stopGrace(), spec.drill(), spec.network(), spec.runAs(), spec.limits(),
-                spec.machine(), spec.backup(), spec.storedAs());
+        return spec.toBuilder()
+                .set(GuestSpec::command, changed("command", spec.command(), change))
+                .set(GuestSpec::environment, environment)
+                .set(GuestSpec::probe, changed(spec.probe(), change))
+                .set(GuestSpec::replication, changed(spec.replication(), change))
+                .build();
     }
 
     private static ProbeSpec changed(ProbeSpec probe, BinaryOperator<String> change) {
         return switch (probe) {
             case ProbeSpec.Tcp _, ProbeSpec.Agent _ -> probe;
             case ProbeSpec.Http http ->
-                new ProbeSpec.Http(change.apply("probe.path", http.path()), http.leastStatus(), http.mostStatus(), http.timing());
-            case ProbeSpec.Sql sql -> new ProbeSpec.Sql(change.apply("probe.url", sql.url()), sql.user(),
-                    sql.password() == null ? null : change.apply("probe.password", sql.password()), sql.query(), sql.timing());
-            case ProbeSpec.Command command -> new ProbeSpec.Command(changed("probe.command", command.command(), change), command.timing());
+                http.with(ProbeSpec.Http::path, change.apply("probe.path", http.path()));
+            case ProbeSpec.Sql sql -> sql.toBuilder()
+                    .set(ProbeSpec.Sql::url, change.apply("probe.url", sql.url()))
+                    .set(ProbeSpec.Sql::password, sql.password() == null ? null : change.apply("probe.password", sql.password()))
+                    .build();
+            case ProbeSpec.Command command -> ProbeSpec.Command.builder()
+                    .set(ProbeSpec.Command::command, changed("probe.command", command.command(), change))
+                    .set(ProbeSpec.Command::timing, command.timing())
+                    .build();
         };
     }
 
     private static ReplicationPolicy changed(ReplicationPolicy policy, BinaryOperator<String> change) {
         FreezeHook hook = policy.hook();
-        return hook == null ? policy : new ReplicationPolicy(
-                policy.interval(), policy.maxPause(), policy.keep(), policy.keepTargets(), policy.keepDivergent(),
-                new FreezeHook(changed("replication.freeze", hook.freeze(), change), changed("replication.thaw", hook.thaw(), change),
-                        hook.timeout(), hook.onFailure()),
-                policy.targets());
+        return hook == null ? policy : policy
+                .with(ReplicationPolicy::hook, hook.toBuilder()
+                        .set(FreezeHook::freeze, changed("replication.freeze", hook.freeze(), change))
+                        .set(FreezeHook::thaw, changed("replication.thaw", hook.thaw(), change))
+                        .build());
     }
 
     private static List<String> changed(String field, List<String> command, BinaryOperator<String> change) {

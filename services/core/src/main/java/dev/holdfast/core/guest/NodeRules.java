@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.util.List;
 
 /**
@@ -11,10 +13,11 @@ import java.util.List;
  * @param leaveUnfitPool whether a running guest moves off a node whose pool is full or faulted, if another can take
  *     it; a short outage each time
  */
-public record NodeRules(List<String> allowed, List<String> preferred, boolean failback, boolean leaveUnfitPool) {
+public record NodeRules(List<String> allowed, List<String> preferred, boolean failback, boolean leaveUnfitPool)
+        implements Buildable<NodeRules> {
 
     /** Anywhere, without preference. */
-    public static final NodeRules ANY = new NodeRules(List.of(), List.of(), false, true);
+    public static final NodeRules ANY = builder().build();
 
     private static final int MOST = 64;
 
@@ -30,6 +33,10 @@ public record NodeRules(List<String> allowed, List<String> preferred, boolean fa
         checks.refuseIfAny();
         allowed = List.copyOf(allowed);
         preferred = List.copyOf(preferred);
+    }
+
+    public static RecordBuilder<NodeRules> builder() {
+        return RecordBuilder.of(NodeRules.class).set(NodeRules::leaveUnfitPool, true);
     }
 
     /** Whether the guest may run on the node. */

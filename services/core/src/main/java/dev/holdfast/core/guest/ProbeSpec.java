@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.util.List;
 
 /** How to find out that a guest's real service answers. Goes to the guest's own address and port. */
@@ -9,9 +11,15 @@ public sealed interface ProbeSpec {
     ProbeTiming timing();
 
     /** The guest answers when a TCP connection opens. */
-    record Tcp(ProbeTiming timing) implements ProbeSpec {
+    record Tcp(ProbeTiming timing) implements ProbeSpec, Buildable<Tcp> {
+        public static final Tcp DEFAULT = builder().build();
+
         public Tcp {
             new Checks().given("timing", timing).refuseIfAny();
+        }
+
+        public static RecordBuilder<Tcp> builder() {
+            return RecordBuilder.of(Tcp.class).set(Tcp::timing, ProbeTiming.DEFAULT);
         }
     }
 
@@ -22,7 +30,8 @@ public sealed interface ProbeSpec {
      * @param leastStatus lowest status that counts as an answer, 100 to 599
      * @param mostStatus  highest status that counts as an answer, leastStatus to 599
      */
-    record Http(String path, int leastStatus, int mostStatus, ProbeTiming timing) implements ProbeSpec {
+    record Http(String path, int leastStatus, int mostStatus, ProbeTiming timing)
+            implements ProbeSpec, Buildable<Http> {
         public Http {
             new Checks()
                     .text("path", path, 2_048)
@@ -35,6 +44,14 @@ public sealed interface ProbeSpec {
                     .given("timing", timing)
                     .refuseIfAny();
         }
+
+        public static RecordBuilder<Http> builder() {
+            return RecordBuilder.of(Http.class)
+                    .set(Http::path, "/")
+                    .set(Http::leastStatus, 200)
+                    .set(Http::mostStatus, 399)
+                    .set(Http::timing, ProbeTiming.DEFAULT);
+        }
     }
 
     /**
@@ -46,7 +63,8 @@ public sealed interface ProbeSpec {
      * @param password {@code null} if the database wants none
      * @param query    one statement that returns quickly, at most 2,048 characters
      */
-    record Sql(String url, String user, String password, String query, ProbeTiming timing) implements ProbeSpec {
+    record Sql(String url, String user, String password, String query, ProbeTiming timing)
+            implements ProbeSpec, Buildable<Sql> {
         public Sql {
             new Checks()
                     .text("url", url, 2_048)
@@ -58,6 +76,10 @@ public sealed interface ProbeSpec {
                     .that(query == null || !query.isBlank(), "query", query, "must not be empty, for example SELECT 1")
                     .given("timing", timing)
                     .refuseIfAny();
+        }
+
+        public static RecordBuilder<Sql> builder() {
+            return RecordBuilder.of(Sql.class).set(Sql::timing, ProbeTiming.DEFAULT);
         }
 
         /** Without the password: specs are printed in messages and logs. */
@@ -72,19 +94,27 @@ public sealed interface ProbeSpec {
      *
      * @param command program and arguments, as a guest's; placeholders are expanded
      */
-    record Command(List<String> command, ProbeTiming timing) implements ProbeSpec {
+    record Command(List<String> command, ProbeTiming timing) implements ProbeSpec, Buildable<Command> {
         public Command {
             Checks checks = new Checks();
             ProcessRules.command(checks, "command", command);
             checks.given("timing", timing).refuseIfAny();
             command = List.copyOf(command);
         }
+
+        public static RecordBuilder<Command> builder() {
+            return RecordBuilder.of(Command.class).set(Command::timing, ProbeTiming.DEFAULT);
+        }
     }
 
     /** The guest, a virtual machine, answers when the QEMU guest agent in it does. */
-    record Agent(ProbeTiming timing) implements ProbeSpec {
+    record Agent(ProbeTiming timing) implements ProbeSpec, Buildable<Agent> {
         public Agent {
             new Checks().given("timing", timing).refuseIfAny();
+        }
+
+        public static RecordBuilder<Agent> builder() {
+            return RecordBuilder.of(Agent.class).set(Agent::timing, ProbeTiming.DEFAULT);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 
 /**
@@ -10,14 +12,14 @@ import java.time.Duration;
  * @param failuresBeforeDown consecutive failures after which a guest that has answered is down, 1 to 100
  * @param startWithin        a guest that has not answered this long after its start is down, 1 s to 1 h
  */
-public record ProbeTiming(Duration interval, Duration timeout, int failuresBeforeDown, Duration startWithin) {
+public record ProbeTiming(Duration interval, Duration timeout, int failuresBeforeDown, Duration startWithin)
+        implements Buildable<ProbeTiming> {
 
     /** What {@code startWithin} is at most. */
     private static final Duration LONGEST_START = Duration.ofHours(1);
 
     /** Every second, 1 s for an answer, down after 3 failures, 1 m to start. */
-    public static final ProbeTiming DEFAULT =
-            new ProbeTiming(Duration.ofSeconds(1), Duration.ofSeconds(1), 3, Duration.ofMinutes(1));
+    public static final ProbeTiming DEFAULT = builder().build();
 
     public ProbeTiming {
         new Checks()
@@ -26,6 +28,14 @@ public record ProbeTiming(Duration interval, Duration timeout, int failuresBefor
                 .between("failuresBeforeDown", failuresBeforeDown, 1, 100)
                 .between("startWithin", startWithin, Duration.ofSeconds(1), LONGEST_START)
                 .refuseIfAny();
+    }
+
+    public static RecordBuilder<ProbeTiming> builder() {
+        return RecordBuilder.of(ProbeTiming.class)
+                .set(ProbeTiming::interval, Duration.ofSeconds(1))
+                .set(ProbeTiming::timeout, Duration.ofSeconds(1))
+                .set(ProbeTiming::failuresBeforeDown, 3)
+                .set(ProbeTiming::startWithin, Duration.ofMinutes(1));
     }
 
     /**
@@ -37,7 +47,6 @@ public record ProbeTiming(Duration interval, Duration timeout, int failuresBefor
         for (int i = 0; i < failures && longer.compareTo(LONGEST_START) < 0; i++) {
             longer = longer.multipliedBy(2);
         }
-        return new ProbeTiming(interval, timeout, failuresBeforeDown,
-                longer.compareTo(LONGEST_START) > 0 ? LONGEST_START : longer);
+        return with(ProbeTiming::startWithin, longer.compareTo(LONGEST_START) > 0 ? LONGEST_START : longer);
     }
 }

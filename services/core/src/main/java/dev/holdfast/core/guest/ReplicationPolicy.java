@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,11 +20,10 @@ import java.util.List;
  */
 public record ReplicationPolicy(
         Duration interval, Duration maxPause, int keep, int keepTargets, Duration keepDivergent, FreezeHook hook,
-        List<String> targets, Duration hookTimeout) {
+        List<String> targets, Duration hookTimeout) implements Buildable<ReplicationPolicy> {
 
     /** Every minute, at most 500 ms of pause, 3 snapshots kept everywhere, divergent branches for ever. */
-    public static final ReplicationPolicy DEFAULT =
-            new ReplicationPolicy(Duration.ofMinutes(1), Duration.ofMillis(500), 3);
+    public static final ReplicationPolicy DEFAULT = builder().build();
 
     public ReplicationPolicy {
         Checks checks = new Checks()
@@ -46,26 +47,12 @@ public record ReplicationPolicy(
         targets = List.copyOf(targets);
     }
 
-    /** With the usual time for an agent's freeze. */
-    public ReplicationPolicy(
-            Duration interval, Duration maxPause, int keep, int keepTargets, Duration keepDivergent, FreezeHook hook,
-            List<String> targets) {
-        this(interval, maxPause, keep, keepTargets, keepDivergent, hook, targets, null);
-    }
-
-    /** With all nodes as targets. */
-    public ReplicationPolicy(Duration interval, Duration maxPause, int keep, int keepTargets, Duration keepDivergent, FreezeHook hook) {
-        this(interval, maxPause, keep, keepTargets, keepDivergent, hook, List.of());
-    }
-
-    /** As many snapshots kept at the targets as at the source, divergent branches for ever, no hook. */
-    public ReplicationPolicy(Duration interval, Duration maxPause, int keep) {
-        this(interval, maxPause, keep, keep, null, null);
-    }
-
-    /** The same policy with other targets. */
-    public ReplicationPolicy withTargets(List<String> nodes) {
-        return new ReplicationPolicy(interval, maxPause, keep, keepTargets, keepDivergent, hook, nodes, hookTimeout);
+    public static RecordBuilder<ReplicationPolicy> builder() {
+        return RecordBuilder.of(ReplicationPolicy.class)
+                .set(ReplicationPolicy::interval, Duration.ofMinutes(1))
+                .set(ReplicationPolicy::maxPause, Duration.ofMillis(500))
+                .set(ReplicationPolicy::keep, 3)
+                .set(ReplicationPolicy::keepTargets, 3);
     }
 
     /** Whether the node is to hold the volume. A replica left on another node only gets older. */

@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.time.Duration;
 
 /**
@@ -16,7 +18,8 @@ import java.time.Duration;
  *                         15 m; zero means never
  */
 public record RestartPolicy(int maxRestarts, Duration window, Duration backOff, Duration maxBackOff,
-                            int maxRelocations, Duration relocationWindow, OnShutdown onShutdown, Duration retryError) {
+                            int maxRelocations, Duration relocationWindow, OnShutdown onShutdown, Duration retryError)
+        implements Buildable<RestartPolicy> {
 
     /** What follows an orderly shutdown from inside: another start, or the guest counts as stopped. */
     public enum OnShutdown { START, STAY }
@@ -25,8 +28,7 @@ public record RestartPolicy(int maxRestarts, Duration window, Duration backOff, 
     public static final Duration LONGEST_RETRY = Duration.ofMinutes(15);
 
     /** 3 restarts in 10 m after 1, 2 and 4 s, then at most 1 relocation in 1 h. */
-    public static final RestartPolicy DEFAULT = new RestartPolicy(
-            3, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1, Duration.ofHours(1));
+    public static final RestartPolicy DEFAULT = builder().build();
 
     public RestartPolicy {
         new Checks()
@@ -42,15 +44,16 @@ public record RestartPolicy(int maxRestarts, Duration window, Duration backOff, 
                 .refuseIfAny();
     }
 
-    /** One that starts a guest again after a shutdown, and retries an error after a minute. */
-    public RestartPolicy(int maxRestarts, Duration window, Duration backOff, Duration maxBackOff, int maxRelocations,
-                         Duration relocationWindow) {
-        this(maxRestarts, window, backOff, maxBackOff, maxRelocations, relocationWindow, OnShutdown.START, Duration.ofMinutes(1));
-    }
-
-    /** The same with other answers to a shutdown and to an error. */
-    public RestartPolicy with(OnShutdown afterShutdown, Duration firstRetry) {
-        return new RestartPolicy(maxRestarts, window, backOff, maxBackOff, maxRelocations, relocationWindow, afterShutdown, firstRetry);
+    public static RecordBuilder<RestartPolicy> builder() {
+        return RecordBuilder.of(RestartPolicy.class)
+                .set(RestartPolicy::maxRestarts, 3)
+                .set(RestartPolicy::window, Duration.ofMinutes(10))
+                .set(RestartPolicy::backOff, Duration.ofSeconds(1))
+                .set(RestartPolicy::maxBackOff, Duration.ofSeconds(30))
+                .set(RestartPolicy::maxRelocations, 1)
+                .set(RestartPolicy::relocationWindow, Duration.ofHours(1))
+                .set(RestartPolicy::onShutdown, OnShutdown.START)
+                .set(RestartPolicy::retryError, Duration.ofMinutes(1));
     }
 
     /** The wait before an error is tried again, after so many retries; zero for never. */

@@ -1,5 +1,7 @@
 package dev.holdfast.core.guest;
 
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.builder.RecordBuilder;
 import java.util.regex.Pattern;
 
 /**
@@ -8,7 +10,7 @@ import java.util.regex.Pattern;
  * @param user  1 to 32 characters
  * @param group {@code null} means the user's own group and all that the user is a member of
  */
-public record RunAs(String user, String group) {
+public record RunAs(String user, String group) implements Buildable<RunAs> {
 
     /** What useradd(8) accepts, and plain numbers. */
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_-]{0,30}[$]?|[0-9]{1,10}");
@@ -20,5 +22,9 @@ public record RunAs(String user, String group) {
                 .that(group == null || NAME.matcher(group).matches(), "group", group,
                         "must be the name or number of a group on every node that may run it")
                 .refuseIfAny();
+    }
+
+    public static RecordBuilder<RunAs> builder() {
+        return RecordBuilder.of(RunAs.class);
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.core.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +39,12 @@ class BackupCalendarTest {
     }
 
     private static BackupPolicy policy(Duration every, String zone) {
-        return new BackupPolicy("vault", every, BackupKeep.DEFAULT, null, "02:30", zone);
+        return BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, every)
+                .set(BackupPolicy::prove, null)
+                .set(BackupPolicy::at, "02:30")
+                .set(BackupPolicy::zone, zone)
+                .build();
     }
 }

@@ -9,8 +9,8 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.BackupFindings.Problem;
 import dev.holdfast.core.message.BackupReport;
@@ -26,8 +26,16 @@ import java.util.List;
 public final class BackedUpCluster {
 
     public static final Duration DAY = Duration.ofDays(1);
-    public static final BackupPolicy DAILY = new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, Duration.ofDays(7));
-    public static final BackupPolicy UNPROVEN = new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, null);
+    public static final BackupPolicy DAILY = BackupPolicy.builder()
+            .set(BackupPolicy::to, "vault")
+            .set(BackupPolicy::every, DAY)
+            .set(BackupPolicy::prove, Duration.ofDays(7))
+            .build();
+    public static final BackupPolicy UNPROVEN = BackupPolicy.builder()
+            .set(BackupPolicy::to, "vault")
+            .set(BackupPolicy::every, DAY)
+            .set(BackupPolicy::prove, null)
+            .build();
     public static final TargetFacts SAFE = new TargetFacts(true, null, null);
 
     public final Cluster cluster = Cluster.withDbOnA();
@@ -35,7 +43,7 @@ public final class BackedUpCluster {
     /** The first backup is ordered. */
     public BackedUpCluster(BackupPolicy policy) {
         cluster.mark();
-        cluster.declare(Guests.db().backedUp(policy));
+        cluster.declare(Guests.db().with(GuestSpec::backup, policy));
         ticks();
     }
 

@@ -11,8 +11,8 @@ import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.event.BackupEvent.BackupLate;
 import dev.holdfast.core.event.BackupEvent.ProofFiled;
 import dev.holdfast.core.event.BackupEvent.ProveBackup;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.health.BackupFindings.Problem;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.RequestProof;
@@ -96,7 +96,7 @@ class BackupProofsTest {
 
         world.passes(Duration.ofHours(1));
         assertThat(world.problems()).containsExactly(Problem.LONG_NOT_PROVEN);
-        world.cluster.declare(Guests.db().backedUp(UNPROVEN));
+        world.cluster.declare(Guests.db().with(GuestSpec::backup, UNPROVEN));
         assertThat(world.problems()).isEmpty();
     }
 
@@ -117,7 +117,7 @@ class BackupProofsTest {
         BackedUpCluster world = new BackedUpCluster(DAILY);
         world.made();
         world.cluster.ask(new OperatorCommand.BeginMaintenance("b"));
-        world.cluster.declare(Guests.namedOn("web", "a").backedUp(DAILY));
+        world.cluster.declare(Guests.namedOn("web", "a").with(GuestSpec::backup, DAILY));
         world.cluster.orders.carryOutAll();
         world.worksFor(Duration.ofMinutes(20));
         assertThat(world.cluster.guest("web").backups().waiting())
@@ -131,7 +131,11 @@ class BackupProofsTest {
     @Test
     void backupsThatTakeLongerThanTheirIntervalAreProvenToo() {
         BackedUpCluster world =
-                new BackedUpCluster(new BackupPolicy("vault", Duration.ofMinutes(1), BackupKeep.DEFAULT, DAY));
+                new BackedUpCluster(BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofMinutes(1))
+                        .set(BackupPolicy::prove, DAY)
+                        .build());
         world.worksFor(Duration.ofMinutes(3));
         world.made();
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.event.BackupEvent.BackupTimeNoted;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport.BackupTimeReached;
 import dev.holdfast.core.message.OperatorCommand.RequestBackup;
 import dev.holdfast.core.message.ReadinessReport;
@@ -77,7 +77,7 @@ class BackupTimeTest {
     @Test
     void anotherTimeOfDayMakesNoBackupAtOnce() {
         backedUpAt("02:30");
-        cluster.declare(Guests.db().backedUp(at("11:00")));
+        cluster.declare(Guests.db().with(GuestSpec::backup, at("11:00")));
         tell(1);
 
         assertThat(world.order()).isNull();
@@ -86,7 +86,7 @@ class BackupTimeTest {
     @Test
     void theTimeCountsOnlyFromALiveNodeAndForAGuestThatHasOne() {
         tell(0);
-        cluster.declare(Guests.db().backedUp(at("02:30")));
+        cluster.declare(Guests.db().with(GuestSpec::backup, at("02:30")));
         cluster.report(new BackupTimeReached("db", "a", new Incarnation(77, 1), NIGHT));
 
         assertThat(cluster.events(BackupTimeNoted.class)).isEmpty();
@@ -123,11 +123,17 @@ class BackupTimeTest {
     }
 
     private static BackupPolicy at(String time) {
-        return new BackupPolicy("vault", DAY, BackupKeep.DEFAULT, null, time, "UTC");
+        return BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, DAY)
+                .set(BackupPolicy::prove, null)
+                .set(BackupPolicy::at, time)
+                .set(BackupPolicy::zone, "UTC")
+                .build();
     }
 
     private void backedUpAt(String time) {
-        cluster.declare(Guests.db().backedUp(at(time)));
+        cluster.declare(Guests.db().with(GuestSpec::backup, at(time)));
         tell(0);
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.guest.GuestNetwork;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.AcceptLoss;
 import dev.holdfast.core.message.OperatorCommand.ClearGuest;
@@ -173,12 +174,15 @@ class CommandsTest {
     @Test
     void anAddressThatMovesWithItsGuestIsNoOtherGuestsOnNoPort() {
         Cluster cluster = Cluster.ofThree();
-        GuestNetwork network = new GuestNetwork("eth1", 24);
+        GuestNetwork network = GuestNetwork.builder()
+                .set(GuestNetwork::interfaceName, "eth1")
+                .set(GuestNetwork::prefix, 24)
+                .build();
 
-        cluster.declare(Guests.named("db").at("10.77.0.50").on(network));
-        cluster.declare(Guests.named("web").at("10.77.0.50"));
+        cluster.declare(Guests.named("db").with(GuestSpec::address, "10.77.0.50").with(GuestSpec::network, network));
+        cluster.declare(Guests.named("web").with(GuestSpec::address, "10.77.0.50"));
         assertThat(answer(cluster).answer()).isEqualTo("address 10.77.0.50:9000 belongs to guest db");
-        cluster.declare(Guests.named("web").at("10.77.0.51").on(network));
+        cluster.declare(Guests.named("web").with(GuestSpec::address, "10.77.0.51").with(GuestSpec::network, network));
 
         assertThat(cluster.state().guests()).containsOnlyKeys("db", "web");
     }

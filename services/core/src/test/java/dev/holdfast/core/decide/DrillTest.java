@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.DrillGuest;
@@ -114,7 +115,7 @@ class DrillTest {
     }
 
     private void allow(DrillPolicy policy) {
-        cluster.declare(Guests.db().rehearsed(policy));
+        cluster.declare(Guests.db().with(GuestSpec::drill, policy));
     }
 
     private void accepted(OperatorCommand.Request request, String part) {

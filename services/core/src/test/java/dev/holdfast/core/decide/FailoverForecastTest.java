@@ -227,17 +227,16 @@ class FailoverForecastTest {
     }
 
     private static GuestSpec machine(String name, int gibibytes) {
-        MachineSpec machine = new MachineSpec(
-                gibibytes * GIB,
-                2,
-                "host",
-                "pc-q35-7.2",
-                MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
-                List.of(new MachineNetwork("br1", Map.of(), null, MachineNetwork.Model.VIRTIO)),
-                false,
-                MachineSpec.HardwareClock.UTC,
-                MachineSpec.Accelerator.KVM);
-        return Guests.namedOn(name, "a").running(null, null, machine);
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, gibibytes * GIB)
+                .set(MachineSpec::cpus, 2)
+                .set(MachineSpec::type, "pc-q35-7.2")
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder().set(MachineNetwork::bridge, "br1").build()))
+                .build();
+        return Guests.namedOn(name, "a").toBuilder()
+                .set(GuestSpec::command, List.of())
+                .set(GuestSpec::machine, machine)
+                .build();
     }
 }

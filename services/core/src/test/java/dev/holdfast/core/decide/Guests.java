@@ -3,21 +3,16 @@ package dev.holdfast.core.decide;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Specifications for tests. */
 public final class Guests {
 
     /** Two restarts after 1 s and 2 s of log time, then one relocation. */
-    public static final RestartPolicy PATIENT = new RestartPolicy(
-            2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1, Duration.ofHours(1));
+    public static final RestartPolicy PATIENT = RestartPolicy.DEFAULT.with(RestartPolicy::maxRestarts, 2);
 
     private Guests() {}
 
@@ -30,7 +25,7 @@ public final class Guests {
     }
 
     public static GuestSpec namedOn(String name, String preferred) {
-        return spec(name, null, new NodeRules(List.of(), List.of(preferred), false, true), PATIENT);
+        return spec(name, null, NodeRules.ANY.with(NodeRules::preferred, List.of(preferred)), PATIENT);
     }
 
     public static GuestSpec losingAtMost(Duration maxDataLoss) {
@@ -38,20 +33,23 @@ public final class Guests {
     }
 
     public static GuestSpec preferring(String... nodes) {
-        return spec("db", null, new NodeRules(List.of(), List.of(nodes), false, true), PATIENT);
+        return spec("db", null, NodeRules.ANY.with(NodeRules::preferred, List.of(nodes)), PATIENT);
     }
 
     /** Goes back to the first of these that is there. */
     public static GuestSpec belongingOn(String... nodes) {
-        return spec("db", null, new NodeRules(List.of(), List.of(nodes), true, true), PATIENT);
+        return spec("db", null, NodeRules.builder()
+                .set(NodeRules::preferred, List.of(nodes))
+                .set(NodeRules::failback, true)
+                .build(), PATIENT);
     }
 
     public static GuestSpec allowedOn(String... nodes) {
-        return spec("db", null, new NodeRules(List.of(nodes), List.of(), false, true), PATIENT);
+        return spec("db", null, NodeRules.ANY.with(NodeRules::allowed, List.of(nodes)), PATIENT);
     }
 
     static GuestSpec stayingOnItsPool() {
-        return spec("db", null, new NodeRules(List.of(), List.of(), false, false), PATIENT);
+        return spec("db", null, NodeRules.ANY.with(NodeRules::leaveUnfitPool, false), PATIENT);
     }
 
     public static GuestSpec restarting(RestartPolicy policy) {
@@ -59,9 +57,15 @@ public final class Guests {
     }
 
     private static GuestSpec spec(String name, Duration maxDataLoss, NodeRules nodes, RestartPolicy restart) {
-        return new GuestSpec(
-                name, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), restart, ReplicationPolicy.DEFAULT, maxDataLoss,
-                RequestedState.STARTED, nodes, GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, restart)
+                .set(GuestSpec::maxDataLoss, maxDataLoss)
+                .set(GuestSpec::nodes, nodes)
+                .build();
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class GuestSpecTest {
 
-    private static final ProbeSpec TCP = new ProbeSpec.Tcp(ProbeTiming.DEFAULT);
+    private static final ProbeSpec TCP = ProbeSpec.Tcp.DEFAULT;
 
     @Test
     void aSpecWithDefaultsIsAccepted() {
@@ -43,17 +43,20 @@ class GuestSpecTest {
 
     @Test
     void anAddressThatIsAddedToAnInterfaceIsOneThatAMachineCanHave() {
-        GuestNetwork network = new GuestNetwork("eth1", 24);
-        GuestSpec moves = spec("g", List.of("x"), Map.of(), "10.77.0.50", 1).on(network);
+        GuestNetwork network = GuestNetwork.builder()
+                .set(GuestNetwork::interfaceName, "eth1")
+                .set(GuestNetwork::prefix, 24)
+                .build();
+        GuestSpec moves = spec("g", List.of("x"), Map.of(), "10.77.0.50", 1).with(GuestSpec::network, network);
 
         assertThat(moves.network()).isEqualTo(network);
-        assertThat(moves.requested(RequestedState.STOPPED).rehearsed(DrillPolicy.PULL).network()).isEqualTo(network);
+        assertThat(moves.with(GuestSpec::requestedState, RequestedState.STOPPED).with(GuestSpec::drill, DrillPolicy.PULL).network()).isEqualTo(network);
         for (String bad : List.of("127.0.0.1", "239.1.1.1", "10.77.0.0", "10.77.0.255")) {
-            assertThatThrownBy(() -> moves.at(bad)).isInstanceOf(InvalidGuestSpec.class)
+            assertThatThrownBy(() -> moves.with(GuestSpec::address, bad)).isInstanceOf(InvalidGuestSpec.class)
                     .hasMessageContaining("address '" + bad);
         }
-        assertThatThrownBy(() -> moves.at(null)).hasMessageContaining("address must be given with an interface");
-        assertThatThrownBy(() -> new GuestNetwork("a name", 0))
+        assertThatThrownBy(() -> moves.with(GuestSpec::address, null)).hasMessageContaining("address must be given with an interface");
+        assertThatThrownBy(() -> GuestNetwork.builder().set(GuestNetwork::interfaceName, "a name").build())
                 .hasMessageContaining("interface 'a name' must name a network interface")
                 .hasMessageContaining("address '/0' must end in the length of its network");
     }
@@ -73,34 +76,60 @@ class GuestSpecTest {
 
     @Test
     void durationsOutsideTheirRangeAreRefusedInTheirOwnUnit() {
-        assertThatThrownBy(() -> new ReplicationPolicy(Duration.ofMillis(999), Duration.ofSeconds(3), 0))
+        assertThatThrownBy(() -> ReplicationPolicy.builder()
+                .set(ReplicationPolicy::interval, Duration.ofMillis(999))
+                .set(ReplicationPolicy::maxPause, Duration.ofSeconds(3))
+                .set(ReplicationPolicy::keep, 0)
+                .set(ReplicationPolicy::keepTargets, 0)
+                .build())
                 .hasMessage("interval '999 ms' must be 1 s to 24 h; maxPause '3 s' must be 10 ms to 2 s; "
                         + "keep '0' must be 1 to 100; keepTargets '0' must be 1 to 100");
     }
 
     @Test
     void aPreferredNodeMustBeAllowed() {
-        assertThatThrownBy(() -> new NodeRules(List.of("a", "b"), List.of("c"), false, true))
+        assertThatThrownBy(() -> NodeRules.builder()
+                .set(NodeRules::allowed, List.of("a", "b"))
+                .set(NodeRules::preferred, List.of("c"))
+                .build())
                 .hasMessageContaining("preferred 'c' must also be in allowed [a, b]");
-        assertThat(new NodeRules(List.of("a"), List.of("a"), false, true).allows("b")).isFalse();
+        assertThat(NodeRules.builder()
+                .set(NodeRules::allowed, List.of("a"))
+                .set(NodeRules::preferred, List.of("a"))
+                .build().allows("b")).isFalse();
     }
 
     @Test
     void theBackOffMayNotBeginAboveItsLimit() {
-        assertThatThrownBy(() -> new RestartPolicy(1, Duration.ofMinutes(1), Duration.ofSeconds(5),
-                Duration.ofSeconds(4), 1, Duration.ofHours(1))).hasMessageContaining("maxBackOff '4 s' must be 5 s to 1 h");
+        assertThatThrownBy(() -> RestartPolicy.builder()
+                .set(RestartPolicy::maxRestarts, 1)
+                .set(RestartPolicy::window, Duration.ofMinutes(1))
+                .set(RestartPolicy::backOff, Duration.ofSeconds(5))
+                .set(RestartPolicy::maxBackOff, Duration.ofSeconds(4))
+                .build()).hasMessageContaining("maxBackOff '4 s' must be 5 s to 1 h");
     }
 
     @Test
     void aPasswordIsNotPrinted() {
-        assertThat(new ProbeSpec.Sql("jdbc:hsqldb:mem:x", "sa", "secret", "SELECT 1", ProbeTiming.DEFAULT).toString())
+        assertThat(ProbeSpec.Sql.builder()
+                .set(ProbeSpec.Sql::url, "jdbc:hsqldb:mem:x")
+                .set(ProbeSpec.Sql::user, "sa")
+                .set(ProbeSpec.Sql::password, "secret")
+                .set(ProbeSpec.Sql::query, "SELECT 1")
+                .build().toString())
                 .doesNotContain("secret");
     }
 
     private static GuestSpec spec(String name, List<String> command, Map<String, String> environment, String address,
                                   int port) {
-        return new GuestSpec(name, command, environment, VolumeKind.DIRECTORY, address, port, TCP,
-                RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name)
+                .set(GuestSpec::command, command)
+                .set(GuestSpec::environment, environment)
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::address, address)
+                .set(GuestSpec::port, port)
+                .set(GuestSpec::probe, TCP)
+                .build();
     }
 }

@@ -21,7 +21,7 @@ class MaskedSpecTest {
         GuestSpec open = spec(command, "hunter2");
 
         assertThat(MaskedSpec.of(open)).isEqualTo(spec(command, Passwords.MASK));
-        assertThat(MaskedSpec.restored(MaskedSpec.of(open).at("10.0.0.9"), open)).isEqualTo(open.at("10.0.0.9"));
+        assertThat(MaskedSpec.restored(MaskedSpec.of(open).with(GuestSpec::address, "10.0.0.9"), open)).isEqualTo(open.with(GuestSpec::address, "10.0.0.9"));
     }
 
     @ParameterizedTest
@@ -43,9 +43,19 @@ class MaskedSpecTest {
 
     private static GuestSpec spec(String command, String password) {
         Map<String, String> environment = Map.of("PGPASSWORD", password, "TZ", "UTC", "TOKEN", "secret-file:/etc/token");
-        ProbeSpec probe = new ProbeSpec.Sql("jdbc:x://h/d?password=" + password + "&ssl=1", "u", password, "VALUES 1", ProbeTiming.DEFAULT);
-        return new GuestSpec("db", List.of(command.replace("@@", password).split("\\|")), environment, VolumeKind.DIRECTORY, null, 5432,
-                probe, RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+        ProbeSpec probe = ProbeSpec.Sql.builder()
+                .set(ProbeSpec.Sql::url, "jdbc:x://h/d?password=" + password + "&ssl=1")
+                .set(ProbeSpec.Sql::user, "u")
+                .set(ProbeSpec.Sql::password, password)
+                .set(ProbeSpec.Sql::query, "VALUES 1")
+                .build();
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of(command.replace("@@", password).split("\\|")))
+                .set(GuestSpec::environment, environment)
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 5432)
+                .set(GuestSpec::probe, probe)
+                .build();
     }
 }

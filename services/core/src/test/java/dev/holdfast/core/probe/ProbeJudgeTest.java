@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 class ProbeJudgeTest {
 
     private static final ProbeTiming TIMING =
-            new ProbeTiming(Duration.ofSeconds(1), Duration.ofMillis(500), 3, Duration.ofSeconds(30));
+            ProbeTiming.builder()
+                    .set(ProbeTiming::timeout, Duration.ofMillis(500))
+                    .set(ProbeTiming::startWithin, Duration.ofSeconds(30))
+                    .build();
 
     private static final ProbeResult SILENT = new ProbeResult.Failing("silent");
 

@@ -84,7 +84,8 @@ public final class SchemaGate {
 
     private static boolean hasNewFields(GuestSpec spec) {
         RestartPolicy usual = RestartPolicy.DEFAULT;
-        return !spec.restart().equals(spec.restart().with(usual.onShutdown(), usual.retryError()))
+        return spec.restart().onShutdown() != usual.onShutdown()
+                || !spec.restart().retryError().equals(usual.retryError())
                 || spec.replication().hookTimeout() != null
                 || spec.machine() != null && !spec.machine().freeze();
     }

@@ -6,15 +6,9 @@ import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.fence.Power;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
@@ -71,7 +65,11 @@ class SchemaGateTest {
                 record(new OperatorCommand.RequestBackup("db")),
                 record(new OperatorCommand.RequestProof("db", null)),
                 record(TopicCatalogue.REPLICA_REPORTS, "db", report),
-                spec(new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, null)));
+                spec(BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofDays(1))
+                        .set(BackupPolicy::prove, null)
+                        .build()));
 
         assertThat(early).allSatisfy(record -> {
             assertThat(new InputReader(NEWEST)
@@ -128,24 +126,17 @@ class SchemaGateTest {
     }
 
     private static Consumed spec(BackupPolicy backup) {
-        GuestSpec spec = new GuestSpec(
-                "db",
-                List.of("run"),
-                Map.of(),
-                VolumeKind.DIRECTORY,
-                null,
-                9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT,
-                null,
-                RequestedState.STARTED,
-                NodeRules.ANY,
-                GuestSpec.DEFAULT_STOP_GRACE);
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .build();
         return record(
                 TopicCatalogue.GUEST_SPECS,
                 "db",
-                new GuestSpecChange("id", "who", "why", Instant.EPOCH, spec.backedUp(backup)));
+                new GuestSpecChange("id", "who", "why", Instant.EPOCH, spec.with(GuestSpec::backup, backup)));
     }
 
     private static Consumed record(OperatorCommand.Request request) {

@@ -147,7 +147,10 @@ final class WireIn {
     }
 
     ResourceLimits limitsOrNull() {
-        return flag() ? new ResourceLimits(flag() ? longNumber() : null, flag() ? number() : null) : null;
+        return flag() ? ResourceLimits.builder()
+                .set(ResourceLimits::memoryBytes, flag() ? longNumber() : null)
+                .set(ResourceLimits::milliCpus, flag() ? number() : null)
+                .build() : null;
     }
 
     List<Tap> taps() {

@@ -46,8 +46,10 @@ class FramesTest {
                 new Request.Disarm(INCARNATION),
                 new Request.Start(ORDER),
                 new Request.Start(ORDER.as(new Account(Account.GREATEST, 107, List.of(107L, 36L)), null)),
-                new Request.Start(ORDER.as(new Account(0, 0, List.of()), new ResourceLimits(1L << 40, null))),
-                new Request.Start(ORDER.as(null, new ResourceLimits(null, 500))),
+                new Request.Start(ORDER.as(new Account(0, 0, List.of()), ResourceLimits.builder()
+                        .set(ResourceLimits::memoryBytes, 1L << 40)
+                        .build())),
+                new Request.Start(ORDER.as(null, ResourceLimits.builder().set(ResourceLimits::milliCpus, 500).build())),
                 new Request.Stop("db", 9, SECOND),
                 new Request.ListGuests(),
                 new Request.Freeze("db", SECOND),

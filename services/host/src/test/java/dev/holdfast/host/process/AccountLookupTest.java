@@ -15,38 +15,47 @@ class AccountLookupTest {
 
     @Test
     void aNameIsItsNumbersHere() throws Exception {
-        Account root = AccountLookup.of(new RunAs("root", null));
+        Account root = AccountLookup.of(RunAs.builder().set(RunAs::user, "root").build());
 
         assertThat(root.user()).isZero();
         assertThat(root.group()).isZero();
         assertThat(root.groups()).contains(0L);
-        assertThat(AccountLookup.of(new RunAs("0", null))).isEqualTo(root);
+        assertThat(AccountLookup.of(RunAs.builder().set(RunAs::user, "0").build())).isEqualTo(root);
     }
 
     @Test
     void aNamedGroupIsTheOnlyOne() throws Exception {
-        assertThat(AccountLookup.of(new RunAs("root", "daemon"))).isEqualTo(new Account(0, 1, List.of()));
+        assertThat(AccountLookup.of(RunAs.builder()
+                .set(RunAs::user, "root")
+                .set(RunAs::group, "daemon")
+                .build())).isEqualTo(new Account(0, 1, List.of()));
     }
 
     @Test
     void aNumberNeedsNoEntry() throws Exception {
         String number = Long.toString(NOBODYS_NUMBER);
 
-        assertThat(AccountLookup.of(new RunAs(number, null)))
+        assertThat(AccountLookup.of(RunAs.builder().set(RunAs::user, number).build()))
                 .isEqualTo(new Account(NOBODYS_NUMBER, NOBODYS_NUMBER, List.of()));
-        assertThat(AccountLookup.of(new RunAs(number, "0"))).isEqualTo(new Account(NOBODYS_NUMBER, 0, List.of()));
+        assertThat(AccountLookup.of(RunAs.builder()
+                .set(RunAs::user, number)
+                .set(RunAs::group, "0")
+                .build())).isEqualTo(new Account(NOBODYS_NUMBER, 0, List.of()));
     }
 
     @Test
     void anUnknownNameSaysWhatToDo() {
-        assertThatThrownBy(() -> AccountLookup.of(new RunAs("no-such-user", null)))
+        assertThatThrownBy(() -> AccountLookup.of(RunAs.builder().set(RunAs::user, "no-such-user").build()))
                 .isInstanceOf(InvalidGuestSpec.class)
                 .hasMessage("user 'no-such-user' does not exist on this node:"
                         + " create it, on every node with the same number");
-        assertThatThrownBy(() -> AccountLookup.of(new RunAs("root", "no-such-group")))
+        assertThatThrownBy(() -> AccountLookup.of(RunAs.builder()
+                .set(RunAs::user, "root")
+                .set(RunAs::group, "no-such-group")
+                .build()))
                 .isInstanceOf(InvalidGuestSpec.class)
                 .hasMessageStartingWith("group 'no-such-group' does not exist on this node");
-        assertThatThrownBy(() -> AccountLookup.of(new RunAs("9999999999", null)))
+        assertThatThrownBy(() -> AccountLookup.of(RunAs.builder().set(RunAs::user, "9999999999").build()))
                 .isInstanceOf(InvalidGuestSpec.class);
     }
 }

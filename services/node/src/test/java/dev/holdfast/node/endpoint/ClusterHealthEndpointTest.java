@@ -6,12 +6,8 @@ import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.HealthFacts;
@@ -44,10 +40,14 @@ import org.junit.jupiter.api.Test;
 /** What a node says of the whole cluster: its own lease tells how old that is. */
 class ClusterHealthEndpointTest {
 
-    private static final GuestSpec DB = new GuestSpec(
-            "db", List.of("run"), Map.of("LICENCE", "4711-0815"), VolumeKind.DIRECTORY, null, 9000, new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-            RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY,
-            GuestSpec.DEFAULT_STOP_GRACE);
+    private static final GuestSpec DB = GuestSpec.builder()
+            .set(GuestSpec::name, "db")
+            .set(GuestSpec::command, List.of("run"))
+            .set(GuestSpec::environment, Map.of("LICENCE", "4711-0815"))
+            .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+            .set(GuestSpec::port, 9000)
+            .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+            .build();
 
     private static final Seen NOTHING = new Seen(Duration.ZERO, Map.of(), Map.of(), Map.of());
 

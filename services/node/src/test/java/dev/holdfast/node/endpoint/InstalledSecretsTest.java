@@ -3,12 +3,7 @@ package dev.holdfast.node.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.core.guest.VolumeKind;
 import java.io.IOException;
@@ -37,12 +32,19 @@ class InstalledSecretsTest {
         GuestSpec plain = guest(Map.of());
 
         assertThat(Installed.keyReaders(List.of(plain), 0)).startsWith("keys\tdb\t");
-        assertThat(Installed.keyReaders(List.of(plain.running(new RunAs("nobody", null), null, null)), 0)).isEmpty();
+        assertThat(Installed.keyReaders(List.of(plain.with(GuestSpec::runAs, RunAs.builder()
+                .set(RunAs::user, "nobody")
+                .build())), 0)).isEmpty();
     }
 
     private static GuestSpec guest(Map<String, String> environment) {
-        return new GuestSpec("db", List.of("sh"), environment, VolumeKind.DIRECTORY, null, 5432,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of("sh"))
+                .set(GuestSpec::environment, environment)
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 5432)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .build();
     }
 }

@@ -30,7 +30,7 @@ public final class GuestAddresses {
     /** The guest at its own address: the one it names, or had before, or the first that no other guest has. */
     public GuestSpec addressed(GuestSpec spec) {
         return switch (reach) {
-            case Net net -> spec.address() != null ? spec : spec.at(before(net, spec.name()));
+            case Net net -> spec.address() != null ? spec : spec.with(GuestSpec::address, before(net, spec.name()));
             case Addresses machines -> {
                 requireNoMachines(spec, machines);
                 yield alone(spec);

@@ -55,7 +55,7 @@ public record GuestDeclaration(OperationContext context) {
     public Result set(String guest, List<String> assignments) {
         GuestState known = KnownGuest.named(context.access(), guest);
         // A guest that was stopped or started by command since it was declared stays so.
-        SpecEdit edit = new SpecEdit(known.spec().requested(known.requested()));
+        SpecEdit edit = new SpecEdit(known.spec().with(GuestSpec::requestedState, known.requested()));
         assignments.forEach(edit::set);
         GuestSpec changed = SpecText.unmasked(edit.done(), known);
         GuestSpec addressed = new GuestAddresses(context.config().reach(), List.of(known)).addressed(changed);

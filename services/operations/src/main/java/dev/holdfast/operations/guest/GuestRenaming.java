@@ -1,5 +1,6 @@
 package dev.holdfast.operations.guest;
 
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -76,7 +77,7 @@ public record GuestRenaming(OperationContext context, String guest, String to) {
         }
         renamed.get()
                 .filter(now -> !now.removing())
-                .ifPresent(now -> context.operator().declare(now.spec().requested(now.requested())));
+                .ifPresent(now -> context.operator().declare(now.spec().with(GuestSpec::requestedState, now.requested())));
         if (!states.state().guests().containsKey(guest)) {
             context.operator().withdraw(guest);
         }

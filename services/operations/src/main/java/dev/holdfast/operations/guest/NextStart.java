@@ -89,7 +89,7 @@ public final class NextStart {
     /** A probe may need something else that has changed with it, as an agent. */
     private static boolean fits(GuestSpec running, GuestSpec changed) {
         try {
-            running.probed(changed.probe());
+            running.with(GuestSpec::probe, changed.probe());
             return true;
         } catch (InvalidGuestSpec ofNextStart) {
             return false;

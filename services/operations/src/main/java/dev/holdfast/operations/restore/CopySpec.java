@@ -59,26 +59,16 @@ final class CopySpec {
         boolean sharesAddress = address == null && !(reach instanceof Net);
         GuestSpec copy;
         try {
-            copy = new GuestSpec(
-                    name,
-                    original.command(),
-                    original.environment(),
-                    original.volume(),
-                    address,
-                    sharesAddress ? freePortFor(original.port()) : original.port(),
-                    original.probe(),
-                    original.restart(),
-                    original.replication(),
-                    original.maxDataLoss(),
-                    RequestedState.STOPPED,
-                    original.nodes(),
-                    original.stopGrace(),
-                    original.drill(),
-                    address == null ? null : original.network(),
-                    original.runAs(),
-                    original.limits(),
-                    machine(sharesAddress),
-                    null);
+            copy = original.toBuilder()
+                    .set(GuestSpec::name, name)
+                    .set(GuestSpec::address, address)
+                    .set(GuestSpec::port, sharesAddress ? freePortFor(original.port()) : original.port())
+                    .set(GuestSpec::requestedState, RequestedState.STOPPED)
+                    .set(GuestSpec::network, address == null ? null : original.network())
+                    .set(GuestSpec::machine, machine(sharesAddress))
+                    .set(GuestSpec::backup, null)
+                    .set(GuestSpec::storedAs, null)
+                    .build();
         } catch (InvalidGuestSpec invalid) {
             throw Failure.badInput(invalid.getMessage());
         }
@@ -119,20 +109,9 @@ final class CopySpec {
             card.forward()
                     .forEach((port, inside) ->
                             forward.put(movesPorts ? "" + freePortFor(Integer.parseInt(port)) : port, inside));
-            cards.add(new MachineNetwork(card.bridge(), forward, null, card.model()));
+            cards.add(card.toBuilder().set(MachineNetwork::forward, forward).set(MachineNetwork::mac, null).build());
         }
-        return new MachineSpec(
-                machine.memoryBytes(),
-                machine.cpus(),
-                machine.cpu(),
-                machine.type(),
-                machine.firmware(),
-                machine.disks(),
-                cards,
-                machine.agent(),
-                machine.clock(),
-                machine.accelerator(),
-                machine.freeze());
+        return machine.with(MachineSpec::network, cards);
     }
 
     /** Far from the original's port, which has its neighbours: 5432 becomes 15432. */

@@ -68,13 +68,16 @@ public final class DisasterRestore {
         String storageName = saved.storageName();
         if (!storageName.equals(backup.guest())
                 && state.storage().names().guestOf(storageName).equals(backup.guest())) {
-            saved = saved.named(backup.guest(), storageName);
+            saved = saved.toBuilder()
+                    .set(GuestSpec::name, backup.guest())
+                    .set(GuestSpec::storedAs, storageName)
+                    .build();
         }
         if (!saved.name().equals(backup.guest()) && !storageName.equals(backup.guest())) {
             throw Failure.failed("backup %s of %s describes another guest, %s. Choose another with --backup ID"
                     .formatted(backup.shortId(), backup.guest(), saved.name()));
         }
-        AdaptedSpec fitted = site.fit(new AdaptedSpec(backedUpHere(saved).requested(RequestedState.STARTED)), assignments);
+        AdaptedSpec fitted = site.fit(new AdaptedSpec(backedUpHere(saved).with(GuestSpec::requestedState, RequestedState.STARTED)), assignments);
         GuestState there = state.guests().get(saved.name());
         if (there == null) {
             site.requireFree(saved.name(), storageName, state);
@@ -86,7 +89,7 @@ public final class DisasterRestore {
                     there.spec(),
                     fitted.spec().nodes().allowed(),
                     fitted.spec().nodes().preferred());
-            fitted = new AdaptedSpec(mended.requested(RequestedState.STARTED), fitted.notes()).set(assignments);
+            fitted = new AdaptedSpec(mended.with(GuestSpec::requestedState, RequestedState.STARTED), fitted.notes()).set(assignments);
         }
         List<String> missing = fitted.missingSecrets(file -> Files.exists(Path.of(file)));
         if (!missing.isEmpty()) {
@@ -102,8 +105,7 @@ public final class DisasterRestore {
         BackupPolicy policy = spec.backup();
         return policy == null
                 ? spec
-                : spec.backedUp(new BackupPolicy(
-                        target, policy.every(), policy.keep(), policy.prove(), policy.at(), policy.zone()));
+                : spec.with(GuestSpec::backup, policy.with(BackupPolicy::to, target));
     }
 
     /** The names of the other clusters whose guests would start here for the first time. It refuses if one of them still answers. */

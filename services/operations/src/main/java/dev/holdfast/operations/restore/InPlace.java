@@ -226,7 +226,7 @@ public final class InPlace {
     private void declare(Rules rules, RequestedState requested) {
         site.cluster()
                 .declare(AdaptedSpec.tied(guest().spec(), rules.allowed(), rules.preferred())
-                        .requested(requested));
+                        .with(GuestSpec::requestedState, requested));
     }
 
     private GuestState await(String what, Predicate<GuestState> condition) {

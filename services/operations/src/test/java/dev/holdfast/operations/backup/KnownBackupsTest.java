@@ -30,11 +30,20 @@ class KnownBackupsTest {
 
     @Test
     void theLogGivesEachBackupItsLastVerdictAndLeavesOutAGuestWithoutAKeep() {
-        BackupKeep keep = new BackupKeep(Duration.ofDays(1), Duration.ofDays(7), Duration.ofDays(31));
+        BackupKeep keep = BackupKeep.builder()
+                .set(BackupKeep::daily, Duration.ofDays(1))
+                .set(BackupKeep::weekly, Duration.ofDays(7))
+                .set(BackupKeep::monthly, Duration.ofDays(31))
+                .build();
         GuestSpec spec =
                 ((GuestSpecReading.Accepted) GuestSpecFile.read(Path.of("../../infra/examples/guest.yaml"))).spec();
         decide(new GuestEvent.GuestDeclared(
-                "db", spec.backedUp(new BackupPolicy("vault", Duration.ofDays(1), keep, null))));
+                "db", spec.with(GuestSpec::backup, BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofDays(1))
+                        .set(BackupPolicy::keep, keep)
+                        .set(BackupPolicy::prove, null)
+                        .build())));
         backUp("db", "untried");
         backUp("db", "good", Verdict.PROVEN, Verdict.NOT_PROVEN);
         backUp("db", "rotten", Verdict.PROVEN, Verdict.FAILED);

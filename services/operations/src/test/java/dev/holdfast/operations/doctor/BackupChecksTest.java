@@ -7,7 +7,6 @@ import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +26,11 @@ class BackupChecksTest {
     }
 
     private List<Check> checks(Duration prove) {
-        BackupPolicy policy = new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, prove);
+        BackupPolicy policy = BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, Duration.ofDays(1))
+                .set(BackupPolicy::prove, prove)
+                .build();
         return BackupChecks.of(List.of(policy), nodes(), folder.toString());
     }
 

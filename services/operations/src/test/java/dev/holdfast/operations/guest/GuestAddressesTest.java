@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 class GuestAddressesTest {
 
     private static final Net NET = new Net("127.80");
-    private static final GuestSpec ANYWHERE = SpecEditTest.example().at(null);
+    private static final GuestSpec ANYWHERE = SpecEditTest.example().with(GuestSpec::address, null);
 
     @Test
     void anAddressThatIsNamedIsKept() {
-        assertThat(addresses(List.of()).addressed(ANYWHERE.at("127.0.0.9")).address()).isEqualTo("127.0.0.9");
+        assertThat(addresses(List.of()).addressed(ANYWHERE.with(GuestSpec::address, "127.0.0.9")).address()).isEqualTo("127.0.0.9");
     }
 
     @Test
@@ -57,11 +57,14 @@ class GuestAddressesTest {
     @Test
     void anAddressThatMovesIsNotThatOfANode() {
         Reach machines = new Addresses(Map.of("a", "10.77.0.11", "b", "10.77.0.12"));
-        GuestNetwork network = new GuestNetwork("eth1", 24);
+        GuestNetwork network = GuestNetwork.builder()
+                .set(GuestNetwork::interfaceName, "eth1")
+                .set(GuestNetwork::prefix, 24)
+                .build();
 
-        assertThat(new GuestAddresses(machines, List.of()).addressed(ANYWHERE.at("10.77.0.50").on(network)).address())
+        assertThat(new GuestAddresses(machines, List.of()).addressed(ANYWHERE.with(GuestSpec::address, "10.77.0.50").with(GuestSpec::network, network)).address())
                 .isEqualTo("10.77.0.50");
-        assertThatThrownBy(() -> new GuestAddresses(machines, List.of()).addressed(ANYWHERE.at("10.77.0.12").on(network)))
+        assertThatThrownBy(() -> new GuestAddresses(machines, List.of()).addressed(ANYWHERE.with(GuestSpec::address, "10.77.0.12").with(GuestSpec::network, network)))
                 .hasMessage("address 10.77.0.12 belongs to a node. Give the guest its own address");
     }
 
@@ -71,9 +74,7 @@ class GuestAddressesTest {
 
     private static Collection<GuestState> declared(String name, String address) {
         GuestSpec spec = SpecEditTest.example();
-        GuestSpec named = new GuestSpec(
-                name, spec.command(), spec.environment(), spec.volume(), address, spec.port(), spec.probe(), spec.restart(),
-                spec.replication(), spec.maxDataLoss(), spec.requestedState(), spec.nodes(), spec.stopGrace());
+        GuestSpec named = spec.toBuilder().set(GuestSpec::name, name).set(GuestSpec::address, address).build();
         return Fold.apply(ClusterState.EMPTY, new GuestDeclared(name, named)).guests().values();
     }
 }

@@ -47,7 +47,7 @@ class RestoreAsNewGuestTest {
         assertThat(copy.nodes().allowed()).containsExactly("a");
         assertThatThrownBy(() -> beside.run(SmallCluster.backup("second", SHOP), false))
                 .hasMessageContaining("old already exists");
-        cluster.declare(copy.requested(RequestedState.STARTED));
+        cluster.declare(copy.with(GuestSpec::requestedState, RequestedState.STARTED));
         assertThat(cluster.row("old")).hasContent("first");
     }
 

@@ -4,19 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.guest.MachineDisk;
-import dev.holdfast.core.guest.MachineDisk.Bus;
-import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineNetwork;
-import dev.holdfast.core.guest.MachineNetwork.Model;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.MachineSpec.Accelerator;
-import dev.holdfast.core.guest.MachineSpec.Firmware;
-import dev.holdfast.core.guest.MachineSpec.HardwareClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +21,10 @@ class PreparationTest {
 
     @Test
     void anEmptyDiskIsMadeOnceAndGrowsAndNeverShrinks() throws IOException {
-        MachineSpec machine = with(new MachineDisk("new/system.raw", Bus.VIRTIO, Kind.DISK, 10L << 30));
+        MachineSpec machine = with(MachineDisk.builder()
+                .set(MachineDisk::file, "new/system.raw")
+                .set(MachineDisk::sizeBytes, 10L << 30)
+                .build());
 
         new Disks(volume).prepare(machine);
 
@@ -35,7 +32,10 @@ class PreparationTest {
         assertThat(Files.size(disk)).isEqualTo(10L << 30);
         Files.writeString(disk, "a system");
         for (long size : new long[] {2 << 20, 1 << 20}) {
-            new Disks(volume).prepare(with(new MachineDisk("new/system.raw", Bus.VIRTIO, Kind.DISK, size)));
+            new Disks(volume).prepare(with(MachineDisk.builder()
+                    .set(MachineDisk::file, "new/system.raw")
+                    .set(MachineDisk::sizeBytes, size)
+                    .build()));
             assertThat(disk).hasSize(2 << 20);
         }
         assertThat(Files.readString(disk).substring(0, 9)).isEqualTo("a system\0");
@@ -43,7 +43,9 @@ class PreparationTest {
 
     @Test
     void aMissingDiskIsNamedWithWhatToDo() {
-        assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
+        assertThatThrownBy(() -> new Disks(volume).prepare(with(MachineDisk.builder()
+                .set(MachineDisk::file, "system.raw")
+                .build())))
                 .hasMessageContaining(volume.resolve("system.raw").toString())
                 .hasMessageContaining("guest import");
     }
@@ -52,7 +54,9 @@ class PreparationTest {
     void anImageThatIsNotRawIsRefused() throws IOException {
         Files.write(volume.resolve("system.raw"), new byte[] {'Q', 'F', 'I', (byte) 0xfb, 0, 0, 0, 3});
 
-        assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
+        assertThatThrownBy(() -> new Disks(volume).prepare(with(MachineDisk.builder()
+                .set(MachineDisk::file, "system.raw")
+                .build())))
                 .hasMessageContaining("is a qcow2 image").hasMessageContaining("qemu-img convert -f qcow2 -O raw");
     }
 
@@ -60,16 +64,23 @@ class PreparationTest {
     void aLinkOutOfTheVolumeIsNoDisk() throws IOException {
         Files.createSymbolicLink(volume.resolve("system.raw"), Path.of("/etc/hostname"));
 
-        assertThatThrownBy(() -> new Disks(volume).prepare(with(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null))))
+        assertThatThrownBy(() -> new Disks(volume).prepare(with(MachineDisk.builder()
+                .set(MachineDisk::file, "system.raw")
+                .build())))
                 .hasMessageContaining("is not a file in the guest's data folder");
     }
 
     @Test
     void aMissingBridgeAndTooLittleMemoryAreSaidBeforeTheStart() {
-        MachineSpec bridged = new MachineSpec(64L << 20, 1, "max", null, Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null)),
-                List.of(new MachineNetwork("no-such-br", Map.of(), null, Model.VIRTIO)), false, HardwareClock.UTC,
-                Accelerator.EMULATED);
+        MachineSpec bridged = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 64L << 20)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::bridge, "no-such-br")
+                        .build()))
+                .set(MachineSpec::accelerator, Accelerator.EMULATED)
+                .build();
 
         assertThatThrownBy(() -> Prerequisites.bridges(bridged, List.of()))
                 .hasMessageContaining("this node has no bridge 'no-such-br': create it");
@@ -92,7 +103,11 @@ class PreparationTest {
     }
 
     private static MachineSpec with(MachineDisk disk) {
-        return new MachineSpec(64L << 20, 1, "max", null, Firmware.BIOS, List.of(disk), List.of(), false,
-                HardwareClock.UTC, Accelerator.EMULATED);
+        return MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 64L << 20)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::disks, List.of(disk))
+                .set(MachineSpec::accelerator, Accelerator.EMULATED)
+                .build();
     }
 }

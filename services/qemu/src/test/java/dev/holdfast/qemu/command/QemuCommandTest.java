@@ -20,12 +20,21 @@ import org.junit.jupiter.api.Test;
 
 class QemuCommandTest {
 
-    private static final MachineDisk SYSTEM = new MachineDisk("system.raw", Bus.VIRTIO, Kind.DISK, null);
+    private static final MachineDisk SYSTEM = MachineDisk.builder().set(MachineDisk::file, "system.raw").build();
 
     @Test
     void theSameSpecificationIsTheSameMachineOnEveryNode() {
-        MachineSpec spec = new MachineSpec(4L << 30, 2, "Westmere", "pc-q35-7.2", Firmware.BIOS, List.of(SYSTEM),
-                List.of(new MachineNetwork("br0", Map.of(), null, Model.VIRTIO)), true, HardwareClock.UTC, Accelerator.KVM);
+        MachineSpec spec = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4L << 30)
+                .set(MachineSpec::cpus, 2)
+                .set(MachineSpec::cpu, "Westmere")
+                .set(MachineSpec::type, "pc-q35-7.2")
+                .set(MachineSpec::disks, List.of(SYSTEM))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::bridge, "br0")
+                        .build()))
+                .set(MachineSpec::agent, true)
+                .build();
 
         assertThat(String.join(" ", command(spec, "/srv/shop", null))).isEqualTo("/usr/bin/qemu-system-x86_64 "
                 + "-name guest=shop,process=vm-shop,debug-threads=on -no-user-config -nodefaults "
@@ -44,12 +53,31 @@ class QemuCommandTest {
 
     @Test
     void aWindowsMachineFromAnotherHypervisorGetsTheDevicesThatItKnows() {
-        MachineSpec spec = new MachineSpec(8L << 30, 4, "host", null, Firmware.UEFI,
-                List.of(new MachineDisk("windows.raw", Bus.SATA, Kind.DISK, null),
-                        new MachineDisk("/srv/iso/virtio,win.iso", Bus.SATA, Kind.CDROM, null),
-                        new MachineDisk("data.raw", Bus.SCSI, Kind.DISK, null)),
-                List.of(new MachineNetwork(null, Map.of("3389", 3389), "52:54:00:00:00:01", Model.E1000E)),
-                false, HardwareClock.LOCALTIME, Accelerator.EMULATED);
+        MachineSpec spec = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 8L << 30)
+                .set(MachineSpec::cpus, 4)
+                .set(MachineSpec::firmware, Firmware.UEFI)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder()
+                        .set(MachineDisk::file, "windows.raw")
+                        .set(MachineDisk::bus, Bus.SATA)
+                        .build(),
+                        MachineDisk.builder()
+                        .set(MachineDisk::file, "/srv/iso/virtio,win.iso")
+                        .set(MachineDisk::bus, Bus.SATA)
+                        .set(MachineDisk::kind, Kind.CDROM)
+                        .build(),
+                        MachineDisk.builder()
+                        .set(MachineDisk::file, "data.raw")
+                        .set(MachineDisk::bus, Bus.SCSI)
+                        .build()))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::forward, Map.of("3389", 3389))
+                        .set(MachineNetwork::mac, "52:54:00:00:00:01")
+                        .set(MachineNetwork::model, Model.E1000E)
+                        .build()))
+                .set(MachineSpec::clock, HardwareClock.LOCALTIME)
+                .set(MachineSpec::accelerator, Accelerator.EMULATED)
+                .build();
 
         assertThat(command(spec, "/srv/win", new UefiFiles(Path.of("/code"), Path.of("/srv/win/vars"))))
                 .contains("base=localtime", "pc-q35-7.2,accel=tcg",
@@ -71,8 +99,17 @@ class QemuCommandTest {
 
     @Test
     void aVirtioCardIsToldTheMtuOfItsBridgeAndIsAnotherCardThen() {
-        MachineSpec spec = new MachineSpec(4L << 30, 2, "Westmere", "pc-q35-7.2", Firmware.BIOS, List.of(SYSTEM),
-                List.of(new MachineNetwork("br0", Map.of(), null, Model.VIRTIO)), true, HardwareClock.UTC, Accelerator.KVM);
+        MachineSpec spec = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4L << 30)
+                .set(MachineSpec::cpus, 2)
+                .set(MachineSpec::cpu, "Westmere")
+                .set(MachineSpec::type, "pc-q35-7.2")
+                .set(MachineSpec::disks, List.of(SYSTEM))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::bridge, "br0")
+                        .build()))
+                .set(MachineSpec::agent, true)
+                .build();
 
         assertThat(command(spec, "/srv/shop", null, 9000).arguments())
                 .anyMatch(argument -> argument.startsWith("virtio-net-pci,host_mtu=9000,netdev=net0,"));

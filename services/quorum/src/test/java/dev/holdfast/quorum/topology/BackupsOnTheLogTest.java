@@ -12,8 +12,8 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
@@ -42,7 +42,11 @@ class BackupsOnTheLogTest {
     private static final SchemaCatalogue CATALOGUE = SchemaCatalogue.load();
     private static final Codecs NEWEST = Codecs.derivingIds();
     private static final BackupPolicy DAILY =
-            new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
+            BackupPolicy.builder()
+                    .set(BackupPolicy::to, "vault")
+                    .set(BackupPolicy::every, Duration.ofDays(1))
+                    .set(BackupPolicy::prove, Duration.ofDays(7))
+                    .build();
     private static final String ID = "ab".repeat(32);
 
     @Test
@@ -164,7 +168,7 @@ class BackupsOnTheLogTest {
                 "nightshift",
                 "",
                 PlayedCluster.NOW,
-                cluster.folded().guests().get("db").spec().backedUp(DAILY));
+                cluster.folded().guests().get("db").spec().with(GuestSpec::backup, DAILY));
     }
 
     private static OperatorCommand request() {

@@ -5,11 +5,7 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
@@ -122,12 +118,14 @@ public final class PlayedCluster implements AutoCloseable {
     }
 
     void declare(String guest) {
-        GuestSpec spec = new GuestSpec(
-                guest, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                new RestartPolicy(2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1,
-                        Duration.ofHours(1)),
-                ReplicationPolicy.DEFAULT, null, RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, guest)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, RestartPolicy.DEFAULT.with(RestartPolicy::maxRestarts, 2))
+                .build();
         send(TopicCatalogue.GUEST_SPECS, guest,
                 new GuestSpecChange("11111111-1111-1111-1111-111111111111", "test", "test", Instant.EPOCH, spec));
     }

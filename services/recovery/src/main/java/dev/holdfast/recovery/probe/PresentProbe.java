@@ -58,7 +58,7 @@ public final class PresentProbe implements Supplier<PresentProbe.Asking> {
     private Asking asking(ProbeSpec wanted) {
         GuestSpec guest;
         try {
-            guest = started.probed(wanted);
+            guest = started.with(GuestSpec::probe, wanted);
         } catch (InvalidGuestSpec ofNextStart) {
             return asking == null ? asking(started.probe()) : asking;
         }

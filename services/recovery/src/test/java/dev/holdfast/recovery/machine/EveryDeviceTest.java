@@ -12,13 +12,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.MachineSpec.Accelerator;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
 import dev.holdfast.core.guest.MachineSpec.HardwareClock;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.qemu.command.MachineProgram;
@@ -48,20 +42,46 @@ class EveryDeviceTest {
         Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path disc = Files.write(node.resolve("a,disc.iso"), new byte[2048]);
         List<MachineDisk> disks = List.of(
-                new MachineDisk("system.raw", Bus.SATA, Kind.DISK, 1L << 20),
-                new MachineDisk(disc.toString(), Bus.SATA, Kind.CDROM, null),
-                new MachineDisk("data.raw", Bus.SCSI, Kind.DISK, 1L << 20),
-                new MachineDisk("fast.raw", Bus.VIRTIO, Kind.DISK, 1L << 20));
+                MachineDisk.builder()
+                        .set(MachineDisk::file, "system.raw")
+                        .set(MachineDisk::bus, Bus.SATA)
+                        .set(MachineDisk::sizeBytes, 1L << 20)
+                        .build(),
+                MachineDisk.builder()
+                        .set(MachineDisk::file, disc.toString())
+                        .set(MachineDisk::bus, Bus.SATA)
+                        .set(MachineDisk::kind, Kind.CDROM)
+                        .build(),
+                MachineDisk.builder()
+                        .set(MachineDisk::file, "data.raw")
+                        .set(MachineDisk::bus, Bus.SCSI)
+                        .set(MachineDisk::sizeBytes, 1L << 20)
+                        .build(),
+                MachineDisk.builder().set(MachineDisk::file, "fast.raw").set(MachineDisk::sizeBytes, 1L << 20).build());
 
         for (Firmware firmware : Firmware.values()) {
             String type = firmware == Firmware.BIOS ? "pc-i440fx-7.2" : null;
-            MachineSpec machine = new MachineSpec(128L << 20, 2, "max", type, firmware, disks,
-                    List.of(card("18080", Model.E1000E), card("18081", Model.VIRTIO), card("18082", Model.E1000)),
-                    true, HardwareClock.LOCALTIME, Accelerator.EMULATED);
-            GuestSpec spec = new GuestSpec("office", List.of("x"), Map.of(), VolumeKind.ANY, "127.77.99.1", 18080,
-                    new ProbeSpec.Http("/", 200, 399, ProbeTiming.DEFAULT), RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null,
-                    RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE).running(null, null, machine)
-                    .probed(new ProbeSpec.Agent(ProbeTiming.DEFAULT));
+            MachineSpec machine = MachineSpec.builder()
+                    .set(MachineSpec::memoryBytes, 128L << 20)
+                    .set(MachineSpec::cpus, 2)
+                    .set(MachineSpec::cpu, "max")
+                    .set(MachineSpec::type, type)
+                    .set(MachineSpec::firmware, firmware)
+                    .set(MachineSpec::disks, disks)
+                    .set(MachineSpec::network, List.of(card("18080", Model.E1000E), card("18081", Model.VIRTIO), card("18082", Model.E1000)))
+                    .set(MachineSpec::agent, true)
+                    .set(MachineSpec::clock, HardwareClock.LOCALTIME)
+                    .set(MachineSpec::accelerator, Accelerator.EMULATED)
+                    .build();
+            GuestSpec spec = GuestSpec.builder()
+                    .set(GuestSpec::name, "office")
+                    .set(GuestSpec::address, "127.77.99.1")
+                    .set(GuestSpec::port, 18080)
+                    .set(GuestSpec::probe, ProbeSpec.Http.builder().build())
+                    .set(GuestSpec::stopGrace, GuestSpec.MACHINE_STOP_GRACE)
+                    .set(GuestSpec::machine, machine)
+                    .build()
+                    .with(GuestSpec::probe, ProbeSpec.Agent.builder().build());
             assertThat(ending(spec, volume, node)).as(firmware.name())
                     .isEqualTo("it did not shut down within 0 ms of the power button, and its power was cut");
         }
@@ -69,7 +89,10 @@ class EveryDeviceTest {
     }
 
     private static MachineNetwork card(String port, Model model) {
-        return new MachineNetwork(null, Map.of(port, 80), null, model);
+        return MachineNetwork.builder()
+                .set(MachineNetwork::forward, Map.of(port, 80))
+                .set(MachineNetwork::model, model)
+                .build();
     }
 
     private static String ending(GuestSpec spec, Path volume, Path node) throws Exception {

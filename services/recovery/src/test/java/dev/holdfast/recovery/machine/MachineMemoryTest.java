@@ -5,13 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.qemu.command.MachineProgram;
@@ -30,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -231,11 +224,20 @@ class MachineMemoryTest {
     }
 
     private GuestSpec spec() {
-        MachineSpec machine = new MachineSpec(160L << 20, 1, "max", null, MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)), List.of(),
-                true, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.EMULATED);
-        return new GuestSpec("shop", List.of("x"), Map.of(), VolumeKind.ANY, "127.0.0.1", 80,
-                new ProbeSpec.Http("/", 200, 399, ProbeTiming.DEFAULT), RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE).running(null, null, machine);
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 160L << 20)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(MachineSpec::agent, true)
+                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                .build();
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "shop")
+                .set(GuestSpec::address, "127.0.0.1")
+                .set(GuestSpec::port, 80)
+                .set(GuestSpec::probe, ProbeSpec.Http.builder().build())
+                .set(GuestSpec::stopGrace, GuestSpec.MACHINE_STOP_GRACE)
+                .set(GuestSpec::machine, machine)
+                .build();
     }
 }

@@ -7,14 +7,9 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.probe.ProbeNews;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.PauseLog;
@@ -198,9 +193,14 @@ class MachineRunTest {
     }
 
     private ProbeLoop probing(Duration startWithin) {
-        ProbeTiming timing = new ProbeTiming(Duration.ofMillis(200), Duration.ofSeconds(2), 2, startWithin);
+        ProbeTiming timing = ProbeTiming.builder()
+                .set(ProbeTiming::interval, Duration.ofMillis(200))
+                .set(ProbeTiming::timeout, Duration.ofSeconds(2))
+                .set(ProbeTiming::failuresBeforeDown, 2)
+                .set(ProbeTiming::startWithin, startWithin)
+                .build();
         Placeholders values = new Placeholders("shop", "/", ADDRESS, port, "a", 1, "java", "lib");
-        GuestSpec probed = spec().probed(new ProbeSpec.Http("/", 200, 399, timing));
+        GuestSpec probed = spec().with(GuestSpec::probe, ProbeSpec.Http.builder().set(ProbeSpec.Http::timing, timing).build());
         return new ProbeLoop("shop", new PresentProbe(probed, values, sockets, Optional::empty), pauses, run, news::add);
     }
 
@@ -259,12 +259,23 @@ class MachineRunTest {
     }
 
     private GuestSpec spec() {
-        MachineSpec machine = new MachineSpec(160L << 20, 1, "max", null, MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
-                List.of(new MachineNetwork(null, Map.of(Integer.toString(port), 80), null, MachineNetwork.Model.VIRTIO)),
-                true, MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.EMULATED);
-        return new GuestSpec("shop", List.of("x"), Map.of(), VolumeKind.ANY, ADDRESS, port,
-                new ProbeSpec.Http("/", 200, 399, ProbeTiming.DEFAULT), RestartPolicy.DEFAULT, ReplicationPolicy.DEFAULT, null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.MACHINE_STOP_GRACE).running(null, null, machine);
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 160L << 20)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder()
+                        .set(MachineNetwork::forward, Map.of(Integer.toString(port), 80))
+                        .build()))
+                .set(MachineSpec::agent, true)
+                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                .build();
+        return GuestSpec.builder()
+                .set(GuestSpec::name, "shop")
+                .set(GuestSpec::address, ADDRESS)
+                .set(GuestSpec::port, port)
+                .set(GuestSpec::probe, ProbeSpec.Http.builder().build())
+                .set(GuestSpec::stopGrace, GuestSpec.MACHINE_STOP_GRACE)
+                .set(GuestSpec::machine, machine)
+                .build();
     }
 }

@@ -23,7 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ProbeLoopTest {
 
     private static final ProbeTiming QUICK =
-            new ProbeTiming(Duration.ofMillis(100), Duration.ofSeconds(10), 2, Duration.ofMinutes(1));
+            ProbeTiming.builder()
+                    .set(ProbeTiming::interval, Duration.ofMillis(100))
+                    .set(ProbeTiming::timeout, Duration.ofSeconds(10))
+                    .set(ProbeTiming::failuresBeforeDown, 2)
+                    .build();
 
     private final BlockingQueue<ProbeNews> news = new LinkedBlockingQueue<>();
 
@@ -73,13 +77,22 @@ class ProbeLoopTest {
 
     @Test
     void aChangedProbeCountsAtOnceHoweverSeldomTheOldOneAsked() throws Exception {
-        ProbeTiming seldom = new ProbeTiming(Duration.ofMinutes(10), QUICK.timeout(), 1, Duration.ofSeconds(1));
+        ProbeTiming seldom = ProbeTiming.builder()
+                .set(ProbeTiming::interval, Duration.ofMinutes(10))
+                .set(ProbeTiming::timeout, QUICK.timeout())
+                .set(ProbeTiming::failuresBeforeDown, 1)
+                .set(ProbeTiming::startWithin, Duration.ofSeconds(1))
+                .build();
         try (ServerSocket guest = listen(0)) {
             int port = guest.getLocalPort();
-            AtomicReference<PresentProbe.Asking> present = new AtomicReference<>(asking(new ProbeSpec.Tcp(seldom), port));
+            AtomicReference<PresentProbe.Asking> present = new AtomicReference<>(asking(ProbeSpec.Tcp.DEFAULT
+                    .with(ProbeSpec.Tcp::timing, seldom), port));
             try (ProbeLoop loop = new ProbeLoop("g", present::get, pauses(), null, news::add)) {
                 assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
-                present.set(asking(new ProbeSpec.Command(List.of("false"), seldom), port));
+                present.set(asking(ProbeSpec.Command.builder()
+                        .set(ProbeSpec.Command::command, List.of("false"))
+                        .set(ProbeSpec.Command::timing, seldom)
+                        .build(), port));
                 assertThat(next()).isInstanceOfSatisfying(ProbeNews.Down.class, down ->
                         assertThat(down.reason()).isEqualTo("no answer within 1 s (probe.startWithin): false ended with status 1"));
                 assertThat(loop.silentFor()).isPresent();
@@ -88,7 +101,7 @@ class ProbeLoopTest {
     }
 
     private ProbeLoop loop(int port) {
-        PresentProbe.Asking asking = asking(new ProbeSpec.Tcp(QUICK), port);
+        PresentProbe.Asking asking = asking(ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, QUICK), port);
         return new ProbeLoop("g", () -> asking, pauses(), null, news::add);
     }
 

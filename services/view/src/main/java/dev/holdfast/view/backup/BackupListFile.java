@@ -102,7 +102,11 @@ public final class BackupListFile {
         }
         BackupKeep keep = values.get("dailyMs") == null
                 ? null
-                : new BackupKeep(millis(values, "dailyMs"), millis(values, "weeklyMs"), millis(values, "monthlyMs"));
+                : BackupKeep.builder()
+                        .set(BackupKeep::daily, millis(values, "dailyMs"))
+                        .set(BackupKeep::weekly, millis(values, "weeklyMs"))
+                        .set(BackupKeep::monthly, millis(values, "monthlyMs"))
+                        .build();
         return new Line(
                 values.getOrDefault("repository", required(values, "guest")),
                 required(values, "target"),

@@ -54,7 +54,7 @@ class BackupLinesTest {
 
     @Test
     void theAgeOfABackupNeverStandsWithoutItsProof() {
-        BackupPolicy off = new BackupPolicy("vault", DAILY.every(), DAILY.keep(), null);
+        BackupPolicy off = DAILY.toBuilder().set(BackupPolicy::to, "vault").set(BackupPolicy::prove, null).build();
 
         assertThat(guest(DAILY, proofs(PASSED, null)).summary()).isEqualTo("backup 14 h old, proven 3 days ago");
         assertThat(guest(DAILY, proofs(null, proof(NOT_PROVEN, 4, 4, "busy"))).summary())
@@ -112,7 +112,14 @@ class BackupLinesTest {
                 null, null);
         Backups backups = new Backups(null, null, null, null, false, THREE, null, null, null, null, times);
         Instant noon = Instant.parse("2026-01-10T12:00:00Z");
-        BackupPolicy nightly = new BackupPolicy("vault", DAILY.every(), DAILY.keep(), null, "02:30", "Europe/Berlin");
+        BackupPolicy nightly = BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, DAILY.every())
+                .set(BackupPolicy::keep, DAILY.keep())
+                .set(BackupPolicy::prove, null)
+                .set(BackupPolicy::at, "02:30")
+                .set(BackupPolicy::zone, "Europe/Berlin")
+                .build();
 
         assertThat(new GuestBackups("db", DAILY, backups, noon, Duration.ZERO, Secrets.NONE).next())
                 .isEqualTo("2026-01-11 08:00 UTC");

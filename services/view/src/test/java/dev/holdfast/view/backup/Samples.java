@@ -9,8 +9,8 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.event.Rule;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
@@ -24,7 +24,11 @@ import java.util.List;
 final class Samples {
 
     static final BackupPolicy DAILY =
-            new BackupPolicy("vault", Duration.ofDays(1), BackupKeep.DEFAULT, Duration.ofDays(7));
+            BackupPolicy.builder()
+                    .set(BackupPolicy::to, "vault")
+                    .set(BackupPolicy::every, Duration.ofDays(1))
+                    .set(BackupPolicy::prove, Duration.ofDays(7))
+                    .build();
     static final long MIB = 1 << 20;
 
     private final List<Event> events = new ArrayList<>();
@@ -89,7 +93,7 @@ final class Samples {
                                         null,
                                         NodeRules.ANY,
                                         RequestedState.STARTED)
-                                .backedUp(policy)));
+                                .with(GuestSpec::backup, policy)));
     }
 
     Samples made(String guest, int day) {

@@ -71,9 +71,13 @@ final class Situation {
 
     /** @param allowed none for any node */
     static GuestSpec guest(String name, Duration maxDataLoss, String... allowed) {
-        NodeRules nodes = new NodeRules(List.of(allowed), List.of("a"), false, false);
+        NodeRules nodes = NodeRules.builder()
+                .set(NodeRules::allowed, List.of(allowed))
+                .set(NodeRules::preferred, List.of("a"))
+                .set(NodeRules::leaveUnfitPool, false)
+                .build();
         return Guests.of(name, RestartPolicy.DEFAULT, Duration.ofSeconds(5), maxDataLoss, nodes, RequestedState.STARTED)
-                .rehearsed(DrillPolicy.PULL);
+                .with(GuestSpec::drill, DrillPolicy.PULL);
     }
 
     Situation then(Action action, int seconds) {
@@ -92,22 +96,18 @@ final class Situation {
 
     /** As if each guest were a machine of 4 GiB, on nodes with so many GiB. */
     CostFacts asMachines(Map<String, Integer> gibibytes) {
-        MachineSpec machine = new MachineSpec(
-                4 * GIB,
-                1,
-                "host",
-                null,
-                MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
-                List.of(),
-                false,
-                MachineSpec.HardwareClock.UTC,
-                MachineSpec.Accelerator.KVM);
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4 * GIB)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .build();
         ClusterState state = withMemory(run.state(), gibibytes);
         for (GuestState guest : state.guests().values()) {
             state = Fold.apply(
                     state,
-                    new GuestEvent.GuestDeclared(guest.name(), guest.spec().running(null, null, machine)));
+                    new GuestEvent.GuestDeclared(guest.name(), guest.spec().toBuilder()
+                            .set(GuestSpec::command, List.of())
+                            .set(GuestSpec::machine, machine)
+                            .build()));
         }
         return facts(state);
     }

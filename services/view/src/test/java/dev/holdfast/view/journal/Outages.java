@@ -2,6 +2,7 @@ package dev.holdfast.view.journal;
 
 import dev.holdfast.audit.file.JournalFileWriter;
 import dev.holdfast.core.guest.DrillPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.GuestPhase;
@@ -51,7 +52,7 @@ public final class Outages {
                 Setting.of(List.of("a", "b", "c"), Timing.DEFAULT),
                 new SimulatedJournal(Codecs.derivingIds(), CheckpointPlan.HOURLY, values::add));
         run.powerOnAll();
-        run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named(guest).rehearsed(DrillPolicy.PULL)));
+        run.at(Duration.ofSeconds(5), new Action.Declare(Guests.named(guest).with(GuestSpec::drill, DrillPolicy.PULL)));
         run.runUntil(LONG);
         String first = owner(run, guest);
         run.act(new Action.PowerOff(first));

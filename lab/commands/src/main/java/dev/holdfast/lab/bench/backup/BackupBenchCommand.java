@@ -137,7 +137,11 @@ public final class BackupBenchCommand extends Verb {
                 percent,
                 year ? GuestData.MB : 16_000,
                 thinEvery,
-                new BackupKeep(keep.get(0), keep.get(1), keep.get(2)));
+                BackupKeep.builder()
+                        .set(BackupKeep::daily, keep.get(0))
+                        .set(BackupKeep::weekly, keep.get(1))
+                        .set(BackupKeep::monthly, keep.get(2))
+                        .build());
         try (Server server = Server.start(place)) {
             History.Result result = new History(plan, place, server, screen()::progress).run();
             new BackupTables(screen()).history(result);

@@ -5,10 +5,7 @@ import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestReport;
@@ -174,20 +171,15 @@ final class ScriptedCluster {
     }
 
     private static GuestSpec spec(String name, List<String> holders) {
-        return new GuestSpec(
-                name,
-                List.of("serve"),
-                Map.of(),
-                VolumeKind.DIRECTORY,
-                null,
-                9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT),
-                RestartPolicy.DEFAULT,
-                ReplicationPolicy.DEFAULT.withTargets(holders),
-                null,
-                RequestedState.STARTED,
-                new NodeRules(List.of(), List.of(holders.getFirst()), false, true),
-                GuestSpec.DEFAULT_STOP_GRACE);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, name)
+                .set(GuestSpec::command, List.of("serve"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::targets, holders))
+                .set(GuestSpec::nodes, NodeRules.ANY.with(NodeRules::preferred, List.of(holders.getFirst())))
+                .build();
     }
 
     private Input input(Topic topic, String key, Message body) {

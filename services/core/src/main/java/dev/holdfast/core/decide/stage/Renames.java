@@ -7,6 +7,7 @@ import dev.holdfast.core.decide.backup.BackupRules;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.StorageEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
@@ -37,7 +38,7 @@ public final class Renames {
 
     private static String refusalOfName(ClusterState state, GuestState guest, String to) {
         try {
-            guest.spec().named(to, null);
+            guest.spec().toBuilder().set(GuestSpec::name, to).set(GuestSpec::storedAs, null).build();
         } catch (InvalidGuestSpec invalid) {
             return "the new name '" + to
                     + "' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'";

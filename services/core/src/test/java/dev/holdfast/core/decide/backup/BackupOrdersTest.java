@@ -25,8 +25,8 @@ import dev.holdfast.core.event.BackupEvent.BackupWaiting;
 import dev.holdfast.core.event.BackupEvent.MakeBackup;
 import dev.holdfast.core.event.BackupEvent.ProveBackup;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.BackupFindings.Problem;
 import dev.holdfast.core.message.BackupReport;
@@ -44,7 +44,7 @@ class BackupOrdersTest {
     @Test
     void theFirstBackupIsOrderedAsSoonAsAnotherNodeHoldsAReplica() {
         Cluster cluster = Cluster.ofThree();
-        cluster.declare(Guests.db().backedUp(DAILY));
+        cluster.declare(Guests.db().with(GuestSpec::backup, DAILY));
         cluster.orders.carryOutAll();
         cluster.beatsFor(Duration.ofSeconds(5));
         assertThat(cluster.events(BackupEvent.class))
@@ -156,7 +156,11 @@ class BackupOrdersTest {
     @Test
     void aReplicaThatIsOlderThanATenthOfTheBackupIntervalIsNotBackedUp() {
         BackedUpCluster world =
-                BackedUpCluster.settled(new BackupPolicy("vault", Duration.ofMinutes(20), BackupKeep.DEFAULT, null));
+                BackedUpCluster.settled(BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofMinutes(20))
+                        .set(BackupPolicy::prove, null)
+                        .build());
         world.cluster.beatsFor(Duration.ofSeconds(130));
         world.cluster.alertClockJumps(Duration.ofMinutes(20));
         world.ticks();
@@ -181,7 +185,7 @@ class BackupOrdersTest {
     @Test
     void aGuestThatNeverRanIsNotLateAlsoWhenItStartsAtLast() {
         Cluster cluster = Cluster.ofThree();
-        cluster.declare(Guests.db().backedUp(DAILY).requested(RequestedState.STOPPED));
+        cluster.declare(Guests.db().with(GuestSpec::backup, DAILY).with(GuestSpec::requestedState, RequestedState.STOPPED));
         cluster.alertClockJumps(Duration.ofDays(9));
         cluster.beatsFor(Duration.ofSeconds(3));
         assertThat(cluster.events(BackupEvent.class)).isEmpty();
@@ -241,11 +245,19 @@ class BackupOrdersTest {
     void aChangedPolicyRestartsNothingAndAnotherTargetBeginsAnew() {
         BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
         world.cluster.declare(
-                Guests.db().backedUp(new BackupPolicy("vault", Duration.ofHours(1), BackupKeep.DEFAULT, null)));
+                Guests.db().with(GuestSpec::backup, BackupPolicy.builder()
+                        .set(BackupPolicy::to, "vault")
+                        .set(BackupPolicy::every, Duration.ofHours(1))
+                        .set(BackupPolicy::prove, null)
+                        .build()));
         world.passes(Duration.ofHours(1));
         assertThat(world.order().backup()).isNotNull();
 
-        world.cluster.declare(Guests.db().backedUp(new BackupPolicy("attic", DAY, BackupKeep.DEFAULT, null)));
+        world.cluster.declare(Guests.db().with(GuestSpec::backup, BackupPolicy.builder()
+                .set(BackupPolicy::to, "attic")
+                .set(BackupPolicy::every, DAY)
+                .set(BackupPolicy::prove, null)
+                .build()));
         world.ticks();
 
         assertThat(world.cluster.last(BackupOrderWithdrawn.class).reason()).isEqualTo("its target is attic now");

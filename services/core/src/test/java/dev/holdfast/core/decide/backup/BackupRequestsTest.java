@@ -14,6 +14,7 @@ import dev.holdfast.core.event.BackupEvent.BackupFiled;
 import dev.holdfast.core.event.BackupEvent.BackupRequestGivenUp;
 import dev.holdfast.core.event.BackupEvent.BackupRequested;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.BackupFindings.Problem;
 import dev.holdfast.core.message.OperatorCommand;
@@ -148,9 +149,9 @@ class BackupRequestsTest {
     @Test
     void whatCannotBeDoneIsRefusedWithItsRemedy() {
         assertThat(refusal(new RequestProof("db", "--help"))).contains("hex digits");
-        cluster.declare(Guests.named("plain").requested(RequestedState.STOPPED));
+        cluster.declare(Guests.named("plain").with(GuestSpec::requestedState, RequestedState.STOPPED));
         assertThat(refusal(new RequestBackup("plain"))).contains("guest set plain backup.to=");
-        cluster.declare(Guests.named("fresh").requested(RequestedState.STOPPED).backedUp(DAILY));
+        cluster.declare(Guests.named("fresh").with(GuestSpec::requestedState, RequestedState.STOPPED).with(GuestSpec::backup, DAILY));
         assertThat(refusal(new RequestBackup("fresh"))).contains("has never run");
         assertThat(refusal(new RequestProof("fresh", null))).contains("backup now fresh");
         cluster.ask(new OperatorCommand.BeginMaintenance("b"));

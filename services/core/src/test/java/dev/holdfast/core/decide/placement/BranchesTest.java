@@ -129,11 +129,11 @@ class BranchesTest {
     private static GuestSpec keeping(Duration keepDivergent) {
         GuestSpec db = Guests.db();
         ReplicationPolicy usual = ReplicationPolicy.DEFAULT;
-        return new GuestSpec(
-                db.name(), db.command(), db.environment(), db.volume(), db.address(), db.port(), db.probe(), db.restart(),
-                new ReplicationPolicy(
-                        usual.interval(), usual.maxPause(), usual.keep(), usual.keepTargets(), keepDivergent, null),
-                db.maxDataLoss(), db.requestedState(), db.nodes(), db.stopGrace());
+        return db
+                .with(GuestSpec::replication, usual.toBuilder()
+                        .set(ReplicationPolicy::keepDivergent, keepDivergent)
+                        .set(ReplicationPolicy::hook, null)
+                        .build());
     }
 
     private static Branch branch(Cluster cluster) {

@@ -38,7 +38,7 @@ class DiskSizeRuleTest {
     void aSmallerSizeThatItAlwaysHadBlocksNoOtherChange() {
         measured(GIB, 0);
 
-        cluster.declare(machine(GIB).requested(RequestedState.STOPPED));
+        cluster.declare(machine(GIB).with(GuestSpec::requestedState, RequestedState.STOPPED));
 
         assertThat(cluster.last(CommandAnswered.class).accepted()).isTrue();
     }
@@ -58,21 +58,19 @@ class DiskSizeRuleTest {
     }
 
     private static GuestSpec machine(Long size) {
-        MachineDisk disk = new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, size);
+        MachineDisk disk = MachineDisk.builder()
+                .set(MachineDisk::file, "system.raw")
+                .set(MachineDisk::sizeBytes, size)
+                .build();
         return Guests.db()
-                .running(
-                        null,
-                        null,
-                        new MachineSpec(
-                                GIB,
-                                1,
-                                "max",
-                                null,
-                                MachineSpec.Firmware.BIOS,
-                                List.of(disk),
-                                List.of(),
-                                false,
-                                MachineSpec.HardwareClock.UTC,
-                                MachineSpec.Accelerator.EMULATED));
+                .toBuilder()
+                        .set(GuestSpec::command, List.of())
+                        .set(GuestSpec::machine, MachineSpec.builder()
+                                .set(MachineSpec::memoryBytes, GIB)
+                                .set(MachineSpec::cpu, "max")
+                                .set(MachineSpec::disks, List.of(disk))
+                                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                                .build())
+                        .build();
     }
 }

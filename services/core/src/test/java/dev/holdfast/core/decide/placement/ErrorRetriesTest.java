@@ -52,7 +52,7 @@ class ErrorRetriesTest {
 
     @Test
     void noneLeavesItToAPersonUntilTheFieldIsChanged() {
-        cluster.declare(Guests.restarting(Guests.PATIENT.with(RestartPolicy.OnShutdown.START, Duration.ZERO)));
+        cluster.declare(Guests.restarting(Guests.PATIENT.with(RestartPolicy::retryError, Duration.ZERO)));
         crashUntilInError(cluster);
         assertStaysInError(cluster);
 

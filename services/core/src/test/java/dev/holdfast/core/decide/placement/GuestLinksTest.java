@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 class GuestLinksTest {
 
     private static final String ADDRESS = "10.88.0.50";
-    private static final GuestSpec DB = Guests.db().at(ADDRESS).on(new GuestNetwork("eth1", 24));
+    private static final GuestSpec DB = Guests.db().with(GuestSpec::address, ADDRESS).with(GuestSpec::network, GuestNetwork.builder()
+            .set(GuestNetwork::interfaceName, "eth1")
+            .set(GuestNetwork::prefix, 24)
+            .build());
 
     private final Cluster cluster = Cluster.ofThree();
 
@@ -109,7 +112,10 @@ class GuestLinksTest {
 
     @Test
     void noStartIsTriedWhereTheInterfaceIsMissing() {
-        cluster.declare(Guests.named("web").at("10.88.0.51").on(new GuestNetwork("eth2", 24)));
+        cluster.declare(Guests.named("web").with(GuestSpec::address, "10.88.0.51").with(GuestSpec::network, GuestNetwork.builder()
+                .set(GuestNetwork::interfaceName, "eth2")
+                .set(GuestNetwork::prefix, 24)
+                .build()));
 
         assertThat(cluster.events(GuestEvent.StartGuest.class)).isEmpty();
         assertThat(cluster.guest("web").waiting().refused())
@@ -119,7 +125,7 @@ class GuestLinksTest {
     @Test
     void anAddressOutsideTheNetworkOfItsInterfaceIsDoubted() {
         assertThat(GuestLinks.doubt(DB, cluster.node("a"))).isEmpty();
-        assertThat(GuestLinks.doubt(DB.at("10.88.1.50"), cluster.node("a")))
+        assertThat(GuestLinks.doubt(DB.with(GuestSpec::address, "10.88.1.50"), cluster.node("a")))
                 .contains("10.88.1.50 is outside the network of eth1 on a (10.88.0.10/24)");
     }
 

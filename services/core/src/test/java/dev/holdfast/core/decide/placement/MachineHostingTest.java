@@ -14,7 +14,6 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.GuestPhase;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A virtual machine goes only where it can run. */
@@ -116,10 +115,15 @@ class MachineHostingTest {
     }
 
     private static GuestSpec machine(String name, int gibibytes) {
-        return Guests.named(name).running(null, null, new MachineSpec(
-                gibibytes * GIB, 2, "host", "pc-q35-7.2", MachineSpec.Firmware.BIOS,
-                List.of(new MachineDisk("system.raw", MachineDisk.Bus.VIRTIO, MachineDisk.Kind.DISK, null)),
-                List.of(new MachineNetwork("br0", Map.of(), null, MachineNetwork.Model.VIRTIO)), false,
-                MachineSpec.HardwareClock.UTC, MachineSpec.Accelerator.KVM));
+        return Guests.named(name).toBuilder()
+                .set(GuestSpec::command, List.of())
+                .set(GuestSpec::machine, MachineSpec.builder()
+                        .set(MachineSpec::memoryBytes, gibibytes * GIB)
+                        .set(MachineSpec::cpus, 2)
+                        .set(MachineSpec::type, "pc-q35-7.2")
+                        .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                        .set(MachineSpec::network, List.of(MachineNetwork.builder().set(MachineNetwork::bridge, "br0").build()))
+                        .build())
+                .build();
     }
 }

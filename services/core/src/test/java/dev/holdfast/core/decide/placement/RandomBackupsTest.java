@@ -25,8 +25,8 @@ import dev.holdfast.core.event.BackupEvent.ProveBackup;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.RequestBackup;
@@ -65,7 +65,7 @@ class RandomBackupsTest {
                     .doesNotHaveDuplicates();
         }
         NODES.forEach(node -> cluster.ask(new OperatorCommand.EndMaintenance(node)));
-        GUESTS.forEach(guest -> cluster.declare(Guests.named(guest).backedUp(DAILY)));
+        GUESTS.forEach(guest -> cluster.declare(Guests.named(guest).with(GuestSpec::backup, DAILY)));
         cluster.orders.carryOutAll();
         for (int step = 0; step < 20; step++) {
             world.passes(step < 10 ? Duration.ofHours(4) : Duration.ZERO);
@@ -82,12 +82,12 @@ class RandomBackupsTest {
     }
 
     private void declare(String guest) {
-        BackupPolicy policy = new BackupPolicy(
-                random.nextInt(4) == 0 ? "attic" : "vault",
-                Duration.ofMinutes(1 + random.nextInt(60)),
-                BackupKeep.DEFAULT,
-                random.nextInt(4) == 0 ? null : Duration.ofMinutes(1 + random.nextInt(120)));
-        cluster.declare(Guests.named(guest).backedUp(random.nextInt(8) == 0 ? null : policy));
+        BackupPolicy policy = BackupPolicy.builder()
+                .set(BackupPolicy::to, random.nextInt(4) == 0 ? "attic" : "vault")
+                .set(BackupPolicy::every, Duration.ofMinutes(1 + random.nextInt(60)))
+                .set(BackupPolicy::prove, random.nextInt(4) == 0 ? null : Duration.ofMinutes(1 + random.nextInt(120)))
+                .build();
+        cluster.declare(Guests.named(guest).with(GuestSpec::backup, random.nextInt(8) == 0 ? null : policy));
     }
 
     private void act(String guest, String node) {

@@ -6,6 +6,7 @@ import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.OperatorCommand.RequestStart;
@@ -86,7 +87,7 @@ class RelocationTest {
     void aStoppedGuestGoesWhereItWasSentWhenItIsStarted() {
         // Given a guest that never ran
         Cluster cluster = Cluster.ofThree();
-        cluster.declare(Guests.db().requested(RequestedState.STOPPED));
+        cluster.declare(Guests.db().with(GuestSpec::requestedState, RequestedState.STOPPED));
 
         // When it is sent somewhere, then nothing starts until it is wanted
         cluster.ask(new Switchover("db", "c"));
@@ -227,8 +228,9 @@ class RelocationTest {
     }
 
     private static RestartPolicy policy(int restarts, int relocations) {
-        return new RestartPolicy(
-                restarts, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), relocations,
-                Duration.ofHours(1));
+        return RestartPolicy.builder()
+                .set(RestartPolicy::maxRestarts, restarts)
+                .set(RestartPolicy::maxRelocations, relocations)
+                .build();
     }
 }

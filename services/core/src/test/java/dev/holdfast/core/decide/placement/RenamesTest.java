@@ -7,6 +7,7 @@ import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestSpecChange;
@@ -39,7 +40,10 @@ class RenamesTest {
 
         GuestEvent.StartGuest start = cluster.last(GuestEvent.StartGuest.class);
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
-        assertThat(start.spec()).isEqualTo(before.spec().named("shop", "db"));
+        assertThat(start.spec()).isEqualTo(before.spec().toBuilder()
+                .set(GuestSpec::name, "shop")
+                .set(GuestSpec::storedAs, "db")
+                .build());
         assertThat(start.node()).isEqualTo("a");
         assertThat(start.newVolume()).isFalse();
         assertThat(start.epoch()).isGreaterThan(before.lastWriter().epoch());
@@ -139,12 +143,12 @@ class RenamesTest {
 
         cluster.declare(Guests.named("shop"));
         assertThat(cluster.guest("shop").spec().storageName()).isEqualTo("db");
-        cluster.declare(Guests.db().named("shop", "other"));
+        cluster.declare(Guests.db().toBuilder().set(GuestSpec::name, "shop").set(GuestSpec::storedAs, "other").build());
         assertThat(answer().answer()).contains("storedAs cannot be changed");
 
         cluster.ask(new OperatorCommand.RemoveGuest("shop", false));
         settle();
-        cluster.declare(Guests.db().named("clone", "db"));
+        cluster.declare(Guests.db().toBuilder().set(GuestSpec::name, "clone").set(GuestSpec::storedAs, "db").build());
         assertThat(answer().answer()).contains("belongs to guest shop");
         cluster.declare(Guests.db());
         cluster.declare(Guests.named("shop"));

@@ -6,6 +6,7 @@ import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand.RemoveGuest;
 import dev.holdfast.core.message.OperatorCommand.RequestDisable;
@@ -43,7 +44,7 @@ class RequestedStateTest {
     void aDeclarationCanDisableToo() {
         Cluster cluster = errored();
 
-        cluster.declare(Guests.db().requested(RequestedState.DISABLED));
+        cluster.declare(Guests.db().with(GuestSpec::requestedState, RequestedState.DISABLED));
 
         assertThat(cluster.db().phase()).isInstanceOf(GuestPhase.Idle.class);
     }

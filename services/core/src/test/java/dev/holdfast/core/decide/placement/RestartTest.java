@@ -113,8 +113,12 @@ class RestartTest {
     @Test
     void withoutARelocationLeftItIsGivenUpAtOnce() {
         Cluster cluster = Cluster.ofThree();
-        cluster.declare(Guests.restarting(new RestartPolicy(
-                0, Duration.ofMinutes(10), Duration.ZERO, Duration.ZERO, 0, Duration.ofHours(1))));
+        cluster.declare(Guests.restarting(RestartPolicy.builder()
+                .set(RestartPolicy::maxRestarts, 0)
+                .set(RestartPolicy::backOff, Duration.ZERO)
+                .set(RestartPolicy::maxBackOff, Duration.ZERO)
+                .set(RestartPolicy::maxRelocations, 0)
+                .build()));
         cluster.orders.carryOutAll();
         cluster.replicated("db", "b", "c");
 

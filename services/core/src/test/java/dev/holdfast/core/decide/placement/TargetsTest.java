@@ -8,6 +8,7 @@ import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.ClusterEvent.SettingsRefused;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
 import java.time.Duration;
@@ -93,8 +94,6 @@ class TargetsTest {
 
     private static GuestSpec heldBy(String... nodes) {
         GuestSpec db = Guests.db();
-        return new GuestSpec(
-                db.name(), db.command(), db.environment(), db.volume(), db.address(), db.port(), db.probe(), db.restart(),
-                db.replication().withTargets(List.of(nodes)), db.maxDataLoss(), db.requestedState(), db.nodes(), db.stopGrace());
+        return db.with(GuestSpec::replication, db.replication().with(ReplicationPolicy::targets, List.of(nodes)));
     }
 }

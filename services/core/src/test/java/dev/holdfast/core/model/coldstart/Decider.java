@@ -8,11 +8,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
@@ -91,12 +87,15 @@ final class Decider {
     }
 
     private static GuestSpec spec() {
-        RestartPolicy restart = new RestartPolicy(
-                2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1, Duration.ofHours(1));
-        return new GuestSpec(
-                GUEST, List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), restart, ReplicationPolicy.DEFAULT, null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE);
+        RestartPolicy restart = RestartPolicy.DEFAULT.with(RestartPolicy::maxRestarts, 2);
+        return GuestSpec.builder()
+                .set(GuestSpec::name, GUEST)
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, restart)
+                .build();
     }
 
     Snapshot snapshot(int version) {

@@ -3,11 +3,7 @@ package dev.holdfast.core.model.volume;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.guest.ProbeTiming;
-import dev.holdfast.core.guest.ReplicationPolicy;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
@@ -38,12 +34,15 @@ final class Believing {
     private Believing() {
         ClusterState settings = next(ClusterState.EMPTY, new ClusterSettings(
                 1, "cluster", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 1, "model", "model"));
-        RestartPolicy restart = new RestartPolicy(
-                2, Duration.ofMinutes(10), Duration.ofSeconds(1), Duration.ofSeconds(30), 1, Duration.ofHours(1));
-        pristine = next(settings, new GuestSpecChange("id", "model", "model", Instant.EPOCH, new GuestSpec(
-                "db", List.of("run"), Map.of(), VolumeKind.DIRECTORY, null, 9000,
-                new ProbeSpec.Tcp(ProbeTiming.DEFAULT), restart, ReplicationPolicy.DEFAULT, null,
-                RequestedState.STARTED, NodeRules.ANY, GuestSpec.DEFAULT_STOP_GRACE)));
+        RestartPolicy restart = RestartPolicy.DEFAULT.with(RestartPolicy::maxRestarts, 2);
+        pristine = next(settings, new GuestSpecChange("id", "model", "model", Instant.EPOCH, GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::command, List.of("run"))
+                .set(GuestSpec::volume, VolumeKind.DIRECTORY)
+                .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::restart, restart)
+                .build()));
     }
 
     Snap after(Snap before, Snap stored) {
