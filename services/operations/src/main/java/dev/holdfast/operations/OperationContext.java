@@ -48,6 +48,11 @@ public record OperationContext(
         return operator.patience();
     }
 
+    /** The same, with another reason for the log. */
+    public OperationContext because(String reason) {
+        return new OperationContext(new Operator(access(), who(), reason, patience()), connect, data, progress);
+    }
+
     public void say(String sentence) {
         progress.accept(sentence);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.operations;
 
+import dev.holdfast.audit.check.Bounds;
 import dev.holdfast.backup.Progress;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -21,6 +22,22 @@ public interface ProgressListener extends Consumer<String> {
     /** A transfer from a backup target begins. */
     default Transfer transfer() {
         return (_, _, _) -> {};
+    }
+
+    /**
+     * A pass over a journal begins.
+     *
+     * @param done what is done to its entries, as {@code replayed}
+     */
+    default Pass pass(String done, Bounds bounds) {
+        return _ -> {};
+    }
+
+    /** Hears how many entries are done so far. */
+    interface Pass {
+        void at(long entries);
+
+        default void end(long entries) {}
     }
 
     /** Hears how many bytes are copied so far. */

@@ -1,15 +1,11 @@
 package dev.holdfast.cli.alerts;
 
-import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
-import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.alerts.AlertRequests;
 import dev.holdfast.operations.alerts.Installation;
-import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -41,24 +37,18 @@ final class AlertsSet extends AlertsVerb {
 
     @Override
     public Integer call() {
-        Path folders = isAnywhere() || NodeHere.find().isEmpty() ? data() : NodeHere.FOLDERS;
-        Installation installation = Installation.of(file, config(), new ClusterFolder(folders));
+        Installation installation = Installation.of(file, config(), nodesHere());
         screen().progress(installation.text());
-        try (ClusterAccess access = access()) {
-            Duration wanted =
-                    settle != null ? settle : state(access).attention().settle();
-            Operator.Answer answer = ask(access, new OperatorCommand.EnableAlerts(wanted));
-            if (!answer.accepted()) {
-                return Change.show(screen(), answer);
-            }
+        return operate(change, context -> {
+            Operator.Answer answer = new AlertRequests(context).enable(settle).orRefused();
             screen().result(
-                            "Alerts are on. Check them with: ./holdfast alerts test",
-                            Fields.of("id", answer.id())
-                                    .and("accepted", true)
-                                    .and("answer", answer.text())
-                                    .and("installed", installation.here())
-                                    .and("elsewhere", installation.elsewhere()));
+                    "Alerts are on. Check them with: ./holdfast alerts test",
+                    Fields.of("id", answer.id())
+                            .and("accepted", true)
+                            .and("answer", answer.text())
+                            .and("installed", installation.here())
+                            .and("elsewhere", installation.elsewhere()));
             return ExitCode.OK;
-        }
+        });
     }
 }

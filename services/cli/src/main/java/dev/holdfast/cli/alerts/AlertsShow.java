@@ -1,7 +1,9 @@
 package dev.holdfast.cli.alerts;
 
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.alerts.AlertRequests;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.overview.AlertsText;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.PresentState;
 import picocli.CommandLine.Command;
@@ -17,7 +19,7 @@ final class AlertsShow extends Verb {
     @Override
     public Integer call() {
         try (ClusterAccess access = access()) {
-            PresentState present = AlertsVerb.present(access);
+            PresentState present = AlertRequests.present(access);
             AlertsText alerts = new AlertsText(present.state().attention(), present.publishedAt());
             screen().result(alerts.text(), alerts.fields());
             return ExitCode.OK;

@@ -1,22 +1,16 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.audit.check.Audit;
 import dev.holdfast.audit.check.AuditResult;
-import dev.holdfast.audit.check.Signature;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.operations.audit.Keys;
-import dev.holdfast.operations.audit.SignatureFile;
+import dev.holdfast.operations.audit.JournalAudit;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.PublicKey;
 import java.time.Instant;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,35 +70,11 @@ public final class AuditCommand extends Verb implements TopCommand {
                 screen().progress("note: this file is masked and has its own hashes. To compare with receipts or with the "
                         + "signatures of 'audit sign', use 'export --with-passwords'");
             }
-            ProgressBar bar = new ProgressBar(screen(), "checked", source.bounds());
-            Audit audit = new Audit(
-                    source.codecs(), source.bounds(), signed(source.cluster()), source.nodeSignatures(from));
-            AuditResult result = audit.run(source.values(), bar::at);
-            bar.end(result.entries());
+            AuditResult result = new JournalAudit(source, progress()).check(signatures, key, from);
             result.notes().forEach(note -> screen().progress("note: " + note));
             show(result);
             return result.isOk() ? ExitCode.OK : ExitCode.FAILED;
-        } catch (UncheckedIOException spoilt) {
-            throw Failure.failed(spoilt.getCause().getMessage(), spoilt);
         }
-    }
-
-    private List<Signature> signed(String cluster) {
-        if (signatures == null) {
-            return List.of();
-        }
-        PublicKey by = Keys.publicKey(key);
-        List<Signature> all = SignatureFile.read(signatures);
-        for (Signature each : all) {
-            if (!each.cluster().equals(cluster)) {
-                throw Failure.badInput(signatures + ": entry " + each.entry() + " was signed for cluster '" + each.cluster()
-                        + "', this is '" + cluster + "'");
-            }
-            if (!each.isBy(by)) {
-                throw Failure.failed(signatures + ": the signature of entry " + each.entry() + " was not made with the key " + key);
-            }
-        }
-        return all;
     }
 
     private void show(AuditResult result) {

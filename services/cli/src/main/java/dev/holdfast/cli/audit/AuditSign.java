@@ -1,23 +1,15 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.audit.check.Audit;
-import dev.holdfast.audit.check.AuditResult;
-import dev.holdfast.audit.check.NodeSignatures;
 import dev.holdfast.audit.check.Signature;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.encoding.journal.Chain;
+import dev.holdfast.operations.audit.JournalAudit;
 import dev.holdfast.operations.audit.Keys;
 import dev.holdfast.operations.audit.SignatureFile;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import java.security.PrivateKey;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Iterator;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,20 +44,7 @@ final class AuditSign extends Verb {
     public Integer call() {
         PrivateKey by = Keys.privateKey(key);
         try (JournalSource source = journal.open(this)) {
-            ProgressBar bar = new ProgressBar(screen(), "checked", source.bounds());
-            Last last = new Last(source.values());
-            NodeSignatures unverified = NodeSignatures.unverified(source.codecs(), "'audit' verifies them");
-            AuditResult result = new Audit(source.codecs(), source.bounds(), List.of(), unverified).run(last, bar::at);
-            bar.end(result.entries());
-            if (!result.isOk()) {
-                throw Failure.failed("not signed: " + result.reason());
-            }
-            if (result.entries() == 0) {
-                throw Failure.failed("not signed: the journal is empty");
-            }
-            Signature signature = Signature.by(
-                    by, source.cluster(), result.to(), Chain.text(Chain.of(last.value)),
-                    Instant.now().truncatedTo(ChronoUnit.SECONDS));
+            Signature signature = new JournalAudit(source, progress()).sign(by);
             SignatureFile.append(out, signature);
             screen().result(
                     "signed entry " + signature.entry() + " of " + signature.cluster() + ", into " + out,
@@ -74,28 +53,6 @@ final class AuditSign extends Verb {
                             .and("hash", signature.hash())
                             .and("file", out.toString()));
             return ExitCode.OK;
-        }
-    }
-
-    /** Remembers the last value that went by. */
-    private static final class Last implements Iterator<byte[]> {
-
-        private final Iterator<byte[]> values;
-        private byte[] value;
-
-        Last(Iterator<byte[]> values) {
-            this.values = values;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return values.hasNext();
-        }
-
-        @Override
-        public byte[] next() {
-            value = values.next();
-            return value;
         }
     }
 }

@@ -1,20 +1,11 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.audit.check.Audit;
-import dev.holdfast.audit.check.AuditResult;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.audit.JournalAudit;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
-import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -36,42 +27,15 @@ public final class ImportCommand extends Verb implements TopCommand {
 
     @Override
     public Integer call() {
-        AuditResult result;
-        String cluster;
-        try (JournalSource source = JournalSource.of(file)) {
-            cluster = source.cluster();
-            ProgressBar bar = new ProgressBar(screen(), "checked", source.bounds());
-            result = new Audit(source.codecs(), source.bounds(), List.of(), source.nodeSignatures(Instant.MIN))
-                    .run(source.values(), bar::at);
-            bar.end(result.entries());
-        } catch (UncheckedIOException spoilt) {
-            throw Failure.failed(spoilt.getCause().getMessage(), spoilt);
-        }
-        if (!result.isOk()) {
-            throw Failure.failed(file + " was changed: " + result.reason() + ". It was not imported");
-        }
-        Path kept = data().resolve("imported")
-                .resolve(cluster + "-" + (result.to() - result.entries() + 1) + "-" + result.to() + ".journal");
-        keep(kept);
+        JournalAudit.Imported kept = JournalAudit.importFile(file, data(), progress());
         screen().result(
-                result.entries() + " entries of " + cluster + " are sound and kept in " + kept + "; './holdfast timeline --file "
-                        + kept + "' shows what happened",
-                Fields.of("file", kept.toString())
-                        .and("cluster", cluster)
-                        .and("entries", result.entries())
-                        .and("first", result.to() - result.entries() + 1)
-                        .and("last", result.to()));
+                kept.entries() + " entries of " + kept.cluster() + " are sound and kept in " + kept.file()
+                        + "; './holdfast timeline --file " + kept.file() + "' shows what happened",
+                Fields.of("file", kept.file().toString())
+                        .and("cluster", kept.cluster())
+                        .and("entries", kept.entries())
+                        .and("first", kept.first())
+                        .and("last", kept.last()));
         return ExitCode.OK;
-    }
-
-    private void keep(Path kept) {
-        try {
-            Files.createDirectories(kept.getParent());
-            Files.copy(file, kept);
-        } catch (FileAlreadyExistsException e) {
-            throw Failure.failed(kept + " already exists");
-        } catch (IOException e) {
-            throw Failure.failed("the file could not be copied to " + kept + ": " + e.getMessage(), e);
-        }
     }
 }

@@ -1,8 +1,11 @@
 package dev.holdfast.cli.audit;
 
+import dev.holdfast.audit.fold.Past;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import java.nio.file.Path;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Option;
 
 /** Which journal a verb looks at: that of the cluster, or one in a file. */
@@ -26,5 +29,14 @@ public final class JournalOption {
      */
     public JournalSource open(Verb verb) {
         return isFile() ? JournalSource.of(file) : verb.journal();
+    }
+
+    /** Does the work with it, and returns the exit code. A journal that is broken is a failure. */
+    public int read(Verb verb, ToIntFunction<JournalSource> work) {
+        try (JournalSource source = open(verb)) {
+            return work.applyAsInt(source);
+        } catch (Past.BrokenJournal broken) {
+            throw Failure.failed(broken.getMessage(), broken);
+        }
     }
 }

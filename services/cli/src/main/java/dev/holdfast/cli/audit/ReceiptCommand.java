@@ -1,13 +1,11 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.receipt.ReceiptFields;
@@ -58,7 +56,7 @@ public final class ReceiptCommand extends Verb implements TopCommand {
         if (html != null && subject == null) {
             throw Failure.badInput("--html needs a guest or a decision number. List the outages with: ./holdfast receipt");
         }
-        try (JournalSource source = journal.open(this)) {
+        return journal.read(this, source -> {
             History history = source.history(screen()::progress);
             if (subject == null) {
                 screen().list(listing(source.cluster()), history.receipts());
@@ -66,9 +64,7 @@ public final class ReceiptCommand extends Verb implements TopCommand {
                 show(history.receipt(subject).orElseThrow(this::none), history, source.cluster());
             }
             return ExitCode.OK;
-        } catch (Past.BrokenJournal broken) {
-            throw Failure.failed(broken.getMessage(), broken);
-        }
+        });
     }
 
     private Failure none() {

@@ -5,6 +5,7 @@ import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
@@ -44,7 +45,7 @@ public final class ReplayCommand extends Verb implements TopCommand {
             throw Failure.badInput("--from " + from + ": entries are counted from 1");
         }
         try (JournalSource source = journal.open(this)) {
-            ProgressBar bar = new ProgressBar(screen(), "replayed", source.bounds());
+            ProgressListener.Pass bar = progress().pass("replayed", source.bounds());
             ReplayResult result = new Replay(source.codecs()).run(source.values(), from, bar::at);
             bar.end(result.entries());
             result.faults().forEach(fault -> screen().progress("fault: " + fault));

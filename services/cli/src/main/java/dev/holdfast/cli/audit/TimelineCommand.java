@@ -1,6 +1,5 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Mark;
@@ -10,7 +9,6 @@ import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import java.io.IOException;
@@ -81,7 +79,7 @@ public final class TimelineCommand extends Verb implements TopCommand {
         }
         Set<String> wanted = new HashSet<>(guests);
         wanted.addAll(nodes);
-        try (JournalSource source = journal.open(this)) {
+        return journal.read(this, source -> {
             History history = source.history(screen()::progress);
             History.Recent read = all || from != null
                     ? new History.Recent(all ? history.all() : history.since(begin), false)
@@ -97,9 +95,7 @@ public final class TimelineCommand extends Verb implements TopCommand {
                 screen().list(listing(), lanes.marks());
             }
             return ExitCode.OK;
-        } catch (Past.BrokenJournal broken) {
-            throw Failure.failed(broken.getMessage(), broken);
-        }
+        });
     }
 
     private boolean draw(Path file, String content) {

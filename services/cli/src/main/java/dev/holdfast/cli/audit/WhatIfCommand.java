@@ -1,19 +1,13 @@
 package dev.holdfast.cli.audit;
 
-import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.whatif.Difference;
-import dev.holdfast.audit.whatif.Supposition;
-import dev.holdfast.audit.whatif.WhatIf;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.node.Timing;
-import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.operations.request.TimingEdit;
+import dev.holdfast.operations.audit.OtherSettings;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.journal.DifferenceLines;
 import dev.holdfast.view.output.OutputFormat;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -85,50 +79,15 @@ public final class WhatIfCommand extends Verb implements TopCommand {
         }
         Instant begin = from == null ? Instant.EPOCH : Since.parse("--from", from, Instant.now());
         Instant end = to == null ? Instant.MAX : Since.parse("--to", to, Instant.now());
-        try (JournalSource source = journal.open(this)) {
-            ProgressBar bar = new ProgressBar(screen(), "looked at", source.bounds());
-            List<Difference> differences = differences(source, begin, end, bar);
+        return journal.read(this, source -> {
+            List<Difference> differences =
+                    new OtherSettings(profile, changes(), without).differences(source, begin, end, progress());
             screen().list(DifferenceLines.listing(), differences);
             if (screen().format() == OutputFormat.TEXT) {
                 screen().line(DifferenceLines.summary(differences));
             }
             return ExitCode.OK;
-        }
-    }
-
-    private List<Difference> differences(JournalSource source, Instant begin, Instant end, ProgressBar bar) {
-        Past past = source.past(begin);
-        if (!past.hasNext()) {
-            throw Failure.failed("the journal has no entries for that time");
-        }
-        try {
-            List<Difference> differences =
-                    new WhatIf(new Supposition(this::supposed, without), begin, end).run(past, bar::at);
-            past.state().map(ClusterState::settings).ifPresent(this::knowsNodes);
-            return differences;
-        } catch (IllegalArgumentException impossible) {
-            throw Failure.badInput("these settings are not valid: " + impossible.getMessage());
-        } catch (Past.BrokenJournal broken) {
-            throw Failure.failed(broken.getMessage(), broken);
-        }
-    }
-
-    private void knowsNodes(ClusterSettings settings) {
-        for (String node : without) {
-            if (!settings.voters().contains(node)) {
-                throw Failure.badInput("--without-node '" + node + "': the voters are "
-                        + String.join(", ", settings.voters()));
-            }
-        }
-    }
-
-    private Timing supposed(Timing recorded) {
-        TimingEdit edit = new TimingEdit(recorded);
-        if (profile != null) {
-            edit.profile(profile);
-        }
-        changes().forEach((name, value) -> edit.set(name + "=" + value));
-        return edit.done();
+        });
     }
 
     private Map<String, String> changes() {

@@ -9,18 +9,13 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.roles.GapState;
 import dev.holdfast.core.roles.VoterLoss;
-import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.drill.Stage;
-import dev.holdfast.operations.request.Operator;
 import dev.holdfast.setup.drill.LossRehearsal;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.LastBeats;
 import dev.holdfast.view.read.SettingsReader;
-import java.util.List;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -68,15 +63,13 @@ public final class RehearseCommand extends Verb {
             throw Failure.badInput("nothing was done. Add --yes to take the power from the controller's node");
         }
         LocalCluster local = config().reach() instanceof Addresses ? null : cluster();
-        try (ClusterAccess access = access()) {
-            SettingsReader reader = new SettingsReader(access);
-            requireRoles(reader.state(), LastBeats.read(access));
-            Operator operator =
-                    new Operator(access, change.who(), GapRules.REHEARSAL + ", " + change.why(), change.timeout());
+        return operate(change, context -> {
+            SettingsReader reader = new SettingsReader(context.access());
+            LossRehearsal.requireRoles(reader.state(), LastBeats.read(context.access()));
             LossRehearsal rehearsal = new LossRehearsal(
-                    new Stage(access, operator, screen()::progress),
+                    new Stage(context.because(GapRules.REHEARSAL + ", " + change.why())),
                     local,
-                    plan -> costs().require(access, plan, force, change));
+                    plan -> costs().require(context.access(), plan, force, change));
             for (int run = 1; run <= runs; run++) {
                 VoterLoss loss = rehearsal.run();
                 screen().progress("run " + run + " of " + runs + ": the log stood still for "
@@ -84,18 +77,6 @@ public final class RehearseCommand extends Verb {
             }
             GapCommand.show(screen(), reader.state());
             return ExitCode.OK;
-        }
-    }
-
-    private static void requireRoles(ClusterState state, LastBeats beats) {
-        Set<String> naming = LossRehearsal.rolesOfLiveVoters(state, beats).keySet();
-        List<String> others = state.settings().voters().stream()
-                .filter(voter -> !naming.contains(voter))
-                .toList();
-        if (!others.isEmpty()) {
-            throw Failure.failed("the roles of " + String.join(", ", others)
-                    + " are not known. Every voter must be live and run all its "
-                    + "services in one process. After an upgrade, run './holdfast schemas register' first");
-        }
+        });
     }
 }

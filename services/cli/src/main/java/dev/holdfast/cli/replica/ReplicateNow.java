@@ -3,24 +3,14 @@ package dev.holdfast.cli.replica;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
-import dev.holdfast.encoding.Received;
 import dev.holdfast.operations.replica.RequestedCopy;
-import dev.holdfast.operations.request.KnownGuest;
-import dev.holdfast.operations.request.Operator;
-import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
-import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.overview.SnapshotText;
-import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.TopicTail;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,8 +27,6 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = "  ./holdfast replicate now shop-db")
 final class ReplicateNow extends Verb {
-
-    private static final Duration POLL = Duration.ofMillis(200);
 
     private static final Listing<RequestedCopy.Line> LISTING = new Listing<>(ReplicateNow::fields)
             .column("TARGET", RequestedCopy.Line::target)
@@ -63,38 +51,10 @@ final class ReplicateNow extends Verb {
 
     @Override
     public Integer call() {
-        try (ClusterAccess access = access(); TopicTail reports = access.follow(TopicCatalogue.REPLICA_REPORTS)) {
-            reports.fromEnd();
-            Operator.Answer answer = change.operator(access).ask(new OperatorCommand.RequestReplication(guest));
-            if (!answer.accepted()) {
-                return Change.show(screen(), answer);
-            }
-            List<String> targets = KnownGuest.named(access, guest).spec().replication().targets();
-            RequestedCopy copy = new RequestedCopy(guest, answer.id(), targets.isEmpty() ? config().nodes() : targets);
-            await(copy, reports);
-            return show(copy);
-        }
-    }
-
-    private void await(RequestedCopy copy, TopicTail reports) {
-        long end = System.nanoTime() + limit.toNanos();
-        while (!copy.isOver() && System.nanoTime() < end) {
-            for (Received received : reports.poll(POLL)) {
-                if (received instanceof Received.Message message && message.body() instanceof ReplicaReport report) {
-                    copy.take(report);
-                }
-            }
-        }
+        return operate(change, context -> show(RequestedCopy.ask(context, guest, limit)));
     }
 
     private int show(RequestedCopy copy) {
-        if (copy.dropped() != null) {
-            throw Failure.failed("no snapshot was taken: " + copy.dropped());
-        }
-        if (copy.taken() == null) {
-            throw Failure.failed("the request was accepted, but no snapshot was taken within " + Span.of(limit)
-                    + ". Check with './holdfast replicas " + guest + "'");
-        }
         screen().progress(guest + " snapshot " + SnapshotText.of(copy.taken().snapshot()) + " taken on "
                 + copy.taken().node() + ", guest paused " + copy.taken().pauseMs() + " ms"
                 + (copy.taken().hookFailure() == null ? "" : ", " + SnapshotTaken.problem(copy.taken().hookFailure())));

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.status;
 
-import dev.holdfast.audit.fold.Past;
 import dev.holdfast.cli.audit.JournalOption;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
@@ -8,38 +7,28 @@ import dev.holdfast.cli.verb.Troubles;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
-import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.ClusterHealth;
-import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.PlainText;
-import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLines;
-import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Paragraph;
 import dev.holdfast.view.output.Wording;
 import dev.holdfast.view.overview.ClusterLines;
+import dev.holdfast.view.overview.ClusterStatus;
 import dev.holdfast.view.overview.GuestLines;
 import dev.holdfast.view.overview.MaskedHealth;
 import dev.holdfast.view.overview.NodeLines;
 import dev.holdfast.view.overview.Overview;
-import dev.holdfast.view.overview.OverviewReader;
 import dev.holdfast.view.overview.PastOverview;
-import dev.holdfast.view.read.AccessReports;
-import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.overview.StatusFields;
 import dev.holdfast.view.read.Notice;
-import dev.holdfast.view.read.SlowDisks;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -95,17 +84,9 @@ public final class StatusCommand extends Verb implements TopCommand {
         if (config.reach() instanceof Net) {
             Troubles.of(cluster().nodes()).forEach(screen()::progress);
         }
-        // Meanwhile: a machine that is off is waited for.
-        FutureTask<List<SlowDisk>> disks = new FutureTask<>(() -> SlowDisks.of(config));
-        Thread.ofVirtual().start(disks);
-        CompletableFuture<List<Notice>> notices =
-                CompletableFuture.supplyAsync(() -> isShort ? List.of() : Notice.of(config), Thread::startVirtualThread);
-        CompletableFuture<List<Finding>> certificates = CompletableFuture.supplyAsync(
-                () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()), Thread::startVirtualThread);
-        try (ClusterAccess access = access()) {
-            Overview overview = OverviewReader.read(access, !isShort)
-                    .reporting(Stream.concat(found(disks).stream(), certificates.join().stream()).toList());
-            return show(config.name(), overview, ClusterLines.when(overview), Instant.now(), notices.join());
+        try {
+            ClusterStatus status = ClusterStatus.read(config, this::access, isShort);
+            return show(config.name(), status.overview(), ClusterLines.when(status.overview()), Instant.now(), status.notices());
         } catch (Failure failure) {
             if (failure.exitCode() != ExitCode.NO_ANSWER) {
                 throw failure;
@@ -122,27 +103,14 @@ public final class StatusCommand extends Verb implements TopCommand {
         }
     }
 
-    private static List<Finding> found(FutureTask<List<SlowDisk>> disks) {
-        try {
-            return disks.get().stream().map(SlowDisk::finding).toList();
-        } catch (ExecutionException failed) {
-            throw Failure.failed("cannot ask the nodes about their disks: " + failed.getCause().getMessage(), failed);
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
-        }
-    }
-
     private int showPast(Instant moment) {
-        try (JournalSource source = journal.open(this)) {
+        return journal.read(this, source -> {
             PastOverview past = PastOverview.at(
                     moment.equals(Instant.MAX) ? source.past() : source.past(moment), moment);
             screen().progress("As of " + past.at() + ", journal entry " + past.entry());
             Instant then = moment.equals(Instant.MAX) ? past.at() : moment;
             return show(source.cluster(), past.overview(), past.at().toString(), then, List.of());
-        } catch (Past.BrokenJournal broken) {
-            throw Failure.failed(broken.getMessage(), broken);
-        }
+        });
     }
 
     private void showPower(LocalCluster cluster) {
@@ -165,14 +133,7 @@ public final class StatusCommand extends Verb implements TopCommand {
             return health.isWell() ? ExitCode.OK : ExitCode.FAILED;
         }
         if (screen().isJson()) {
-            Map<String, Protection> protection = overview.protection();
-            screen().line(Json.line(backups.withTargets(Fields.of("cluster", backups.withSummary(ClusterLines.fields(name, overview)))
-                    .and("notices", notices.stream().map(Notice::fields).toList())
-                    .and("nodes", overview.nodes().stream().map(node -> NodeLines.fields(overview, node)).toList())
-                    .and("guests", overview.guests().stream()
-                            .map(guest -> backups.withGuest(GuestLines.fields(overview, guest), guest)
-                                    .and("failover", fields(protection.get(guest.name()))))
-                            .toList()))));
+            screen().line(Json.line(StatusFields.of(name, overview, backups, notices)));
             return ExitCode.OK;
         }
         int width = Paragraph.width();
@@ -191,11 +152,6 @@ public final class StatusCommand extends Verb implements TopCommand {
             showBackups(backups, width);
         }
         return ExitCode.OK;
-    }
-
-    /** Null for a guest that does not run, and for data that is old. */
-    private static Fields fields(Protection protection) {
-        return protection == null ? null : Fields.of("ready", protection.isReady()).and("says", protection.says());
     }
 
     private void showBackups(BackupLines backups, int width) {

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.terminal;
 
+import dev.holdfast.audit.check.Bounds;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.output.Screen;
 
@@ -26,5 +27,10 @@ public record ScreenListener(Screen screen) implements ProgressListener {
     @Override
     public Transfer transfer() {
         return new TransferProgress(screen);
+    }
+
+    @Override
+    public Pass pass(String done, Bounds bounds) {
+        return new ProgressBar(screen, done, bounds);
     }
 }

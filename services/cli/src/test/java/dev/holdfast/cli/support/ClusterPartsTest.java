@@ -6,6 +6,8 @@ import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.operations.support.Bundle;
+import dev.holdfast.operations.support.ClusterParts;
+import dev.holdfast.operations.support.CommandOutput;
 import dev.holdfast.operations.support.Contents;
 import dev.holdfast.operations.support.JournalSlice;
 import dev.holdfast.operations.support.Questions;
@@ -60,7 +62,7 @@ class ClusterPartsTest {
         assertThat(files.get("status.txt")).contains(Outages.GUEST);
         Path unpacked = Files.writeString(
                 folder.resolve("unpacked.journal"), files.get("cluster.journal"), StandardCharsets.ISO_8859_1);
-        assertThat(Answer.of(Holdfast.commandLine(), List.of("replay", "--file=" + unpacked))
+        assertThat(SupportCommand.run(Holdfast.commandLine(), List.of("replay", "--file=" + unpacked))
                         .code())
                 .isZero();
         assertThat(contents.missing())
@@ -143,11 +145,11 @@ class ClusterPartsTest {
         return Zips.read(zip);
     }
 
-    private Answer run(List<String> command) {
+    private CommandOutput run(List<String> command) {
         asked.add(command.getFirst());
         List<String> arguments = new ArrayList<>(command);
         arguments.add(List.of("status", "export").contains(command.getFirst()) ? "--file=" + journal : "-d=" + folder);
-        return Answer.of(Holdfast.commandLine(), arguments);
+        return SupportCommand.run(Holdfast.commandLine(), arguments);
     }
 
     private static GuestSpec guest(String password) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.cli.Holdfast;
+import dev.holdfast.operations.support.CommandOutput;
 import dev.holdfast.operations.support.Zips;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class SupportCommandTest {
 
     @Test
     void aClusterThatIsDownGivesWhatIsOnDiskAndSaysWhatIsMissing() throws IOException {
-        Answer answer = support("-o", "json");
+        CommandOutput answer = support("-o", "json");
 
         assertThat(answer.code()).as(answer.err()).isZero();
         Map<String, String> files = Zips.read(zip);
@@ -167,7 +168,7 @@ class SupportCommandTest {
                 """);
         Files.createSymbolicLink(data.resolve("a/logs/supervisor.log"), data.resolve("security/authority.key"));
 
-        Answer answer = support();
+        CommandOutput answer = support();
 
         Map<String, String> files = Zips.read(zip);
         assertThat(files + answer.out() + answer.err()).doesNotContain("LEAK");
@@ -192,7 +193,7 @@ class SupportCommandTest {
     void aDamagedClusterFileStillGivesTheLogsAndItsErrorIsMasked() throws IOException {
         write("cluster.yaml", CLUSTER.replace("https://", "ftp://"));
 
-        Answer answer = support("-o", "json");
+        CommandOutput answer = support("-o", "json");
 
         assertThat(answer.code()).as(answer.err()).isZero();
         assertThat(Zips.read(zip)).containsKeys("cluster.yaml", "a/logs/node.log", "b/logs/node.log");
@@ -204,7 +205,7 @@ class SupportCommandTest {
     void aFileIsReplacedOnlyWithForce() throws IOException {
         Files.writeString(zip, "older");
 
-        Answer refused = support();
+        CommandOutput refused = support();
 
         assertThat(refused.code()).isEqualTo(ExitCode.USAGE);
         assertThat(refused.err()).contains("--force");
@@ -216,7 +217,7 @@ class SupportCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"--log-size=0", "--log-size=17", "--since=yesterday", "--since=2999-01-01T00:00:00Z"})
     void aWrongOptionIsNamedAndNothingIsWritten(String option) {
-        Answer answer = support(option);
+        CommandOutput answer = support(option);
 
         assertThat(answer.code()).isEqualTo(ExitCode.USAGE);
         assertThat(answer.err()).contains(option.split("="));
@@ -231,10 +232,10 @@ class SupportCommandTest {
         assertThat(out).isEmptyDirectory();
     }
 
-    private Answer support(String... options) {
+    private CommandOutput support(String... options) {
         List<String> arguments = new ArrayList<>(List.of("support", zip.toString(), "--data", data.toString()));
         arguments.addAll(List.of(options));
-        return Answer.of(Holdfast.commandLine(), arguments);
+        return SupportCommand.run(Holdfast.commandLine(), arguments);
     }
 
     private void write(String file, String text) throws IOException {

@@ -11,6 +11,7 @@ import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.trouble.Claims;
 import dev.holdfast.operations.trouble.SubjectName;
 import dev.holdfast.view.output.OutputFormat;
 import java.time.Duration;
@@ -28,14 +29,14 @@ class TroubleListTest {
 
     @Test
     void openTroublesStandFirstWithTheirClaimsAndOtherClaimsAfterThem() {
-        assertThat(TroubleList.LISTING.lines(OutputFormat.TSV, TroubleList.lines(ATTENTION)))
+        assertThat(TroubleList.LISTING.lines(OutputFormat.TSV, Claims.lines(ATTENTION)))
                 .containsExactly(
                         "SUBJECT\tWHO\tSINCE\tWHY\tTROUBLE",
                         "node/a\tnightshift\t1970-01-01T00:00:01Z\tat the rack\tNode a is fenced",
                         "node/c\t-\t-\t-\tNode c is silent",
                         "guest/a\tnightshift\t1970-01-01T00:00:01Z\tat the rack\t-");
         assertThat(TroubleList.LISTING
-                        .lines(OutputFormat.JSON, TroubleList.lines(ATTENTION))
+                        .lines(OutputFormat.JSON, Claims.lines(ATTENTION))
                         .get(1))
                 .contains("\"subject\":\"node/c\"", "\"trouble\":\"Node c is silent\"");
     }

@@ -4,6 +4,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
@@ -25,10 +26,10 @@ public final class Stage {
     private final Operator operator;
     private final Consumer<String> progress;
 
-    public Stage(ClusterAccess access, Operator operator, Consumer<String> progress) {
-        this.access = access;
-        this.operator = operator;
-        this.progress = progress;
+    public Stage(OperationContext context) {
+        this.access = context.access();
+        this.operator = context.operator();
+        this.progress = context.progress();
     }
 
     public ClusterAccess access() {

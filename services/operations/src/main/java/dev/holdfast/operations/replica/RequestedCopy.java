@@ -1,11 +1,20 @@
 package dev.holdfast.operations.replica;
 
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.Replicated;
 import dev.holdfast.core.message.ReplicaReport.ReplicationFailed;
 import dev.holdfast.core.message.ReplicaReport.SnapshotDropped;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.encoding.Received;
+import dev.holdfast.operations.OperationContext;
+import dev.holdfast.operations.request.KnownGuest;
+import dev.holdfast.operations.request.Operator;
+import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Span;
+import dev.holdfast.view.read.TopicTail;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +25,8 @@ import java.util.Map;
  * target's word may come before the owner's. A newer snapshot that overtook it counts as well: it holds more.
  */
 public final class RequestedCopy {
+
+    private static final Duration POLL = Duration.ofMillis(200);
 
     /** What happened at one target. */
     enum Result {
@@ -97,5 +108,35 @@ public final class RequestedCopy {
 
     private boolean holds(Snapshot snapshot) {
         return snapshot.epoch() == taken.snapshot().epoch() && snapshot.isAtLeast(taken.snapshot());
+    }
+
+    /**
+     * Asks for a snapshot, and waits at most that long for its transfers.
+     *
+     * @throws Failure if no snapshot is taken
+     */
+    public static RequestedCopy ask(OperationContext context, String guest, Duration limit) {
+        try (TopicTail reports = context.access().follow(TopicCatalogue.REPLICA_REPORTS)) {
+            reports.fromEnd();
+            Operator.Answer answer = context.operator().ask(new OperatorCommand.RequestReplication(guest)).orRefused();
+            List<String> targets = KnownGuest.named(context.access(), guest).spec().replication().targets();
+            RequestedCopy copy = new RequestedCopy(guest, answer.id(), targets.isEmpty() ? context.config().nodes() : targets);
+            long end = System.nanoTime() + limit.toNanos();
+            while (!copy.isOver() && System.nanoTime() < end) {
+                for (Received received : reports.poll(POLL)) {
+                    if (received instanceof Received.Message message && message.body() instanceof ReplicaReport report) {
+                        copy.take(report);
+                    }
+                }
+            }
+            if (copy.dropped() != null) {
+                throw Failure.failed("no snapshot was taken: " + copy.dropped());
+            }
+            if (copy.taken() == null) {
+                throw Failure.failed("the request was accepted, but no snapshot was taken within " + Span.of(limit)
+                        + ". Check with './holdfast replicas " + guest + "'");
+            }
+            return copy;
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -141,6 +142,19 @@ public final class LossRehearsal {
         if (!stage.await(state -> state.node(node).isLive(), BACK_WITHIN)) {
             throw Failure.failed(node + " is not back after " + BACK_WITHIN.toMinutes()
                     + " min. See './holdfast settings gap' for the result");
+        }
+    }
+
+    /** @throws Failure unless every voter is live and names its roles */
+    public static void requireRoles(ClusterState state, LastBeats beats) {
+        Set<String> naming = rolesOfLiveVoters(state, beats).keySet();
+        List<String> others = state.settings().voters().stream()
+                .filter(voter -> !naming.contains(voter))
+                .toList();
+        if (!others.isEmpty()) {
+            throw Failure.failed("the roles of " + String.join(", ", others)
+                    + " are not known. Every voter must be live and run all its "
+                    + "services in one process. After an upgrade, run './holdfast schemas register' first");
         }
     }
 }

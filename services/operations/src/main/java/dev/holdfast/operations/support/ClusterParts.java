@@ -1,13 +1,7 @@
-package dev.holdfast.cli.support;
+package dev.holdfast.operations.support;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.operations.support.Bundle;
-import dev.holdfast.operations.support.Contents;
-import dev.holdfast.operations.support.JournalSlice;
-import dev.holdfast.operations.support.Questions;
 import dev.holdfast.operations.support.Questions.Unanswered;
-import dev.holdfast.operations.support.SecretSources;
-import dev.holdfast.operations.support.Secrets;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
@@ -26,24 +20,24 @@ import java.util.function.Function;
  * Adds the output of other commands to the bundle. Status, doctor and the specifications are asked for together. The
  * rest is asked for only if the specifications came, so a dead cluster is waited for once.
  */
-final class ClusterParts {
+public final class ClusterParts {
 
-    private record Part(String file, List<String> command, Future<Answer> answer) {}
+    private record Part(String file, List<String> command, Future<CommandOutput> answer) {}
 
     private static final String EVENTS = "10000";
 
     private final Questions questions;
-    private final Function<List<String>, Answer> commandLine;
+    private final Function<List<String>, CommandOutput> commandLine;
     private final Secrets secrets;
     private final Contents contents;
     private final Consumer<String> progress;
     private final List<Part> parts = new ArrayList<>();
     /** Set when the cluster stops answering in the second round. Parts that have not started then get this answer. */
-    private volatile Answer lost;
+    private volatile CommandOutput lost;
 
-    ClusterParts(
+    public ClusterParts(
             Questions questions,
-            Function<List<String>, Answer> commandLine,
+            Function<List<String>, CommandOutput> commandLine,
             Secrets secrets,
             Contents contents,
             Consumer<String> progress) {
@@ -55,7 +49,7 @@ final class ClusterParts {
     }
 
     /** Also adds the passwords of the guests to the secrets, so call it before anything else is masked. */
-    void addTo(Bundle bundle, Callable<List<GuestSpec>> specifications, Instant since) throws IOException {
+    public void addTo(Bundle bundle, Callable<List<GuestSpec>> specifications, Instant since) throws IOException {
         Future<List<GuestSpec>> guests = questions.ask(specifications);
         ask("status.txt", commandLine, "status");
         ask("doctor.txt", commandLine, "doctor");
@@ -64,7 +58,7 @@ final class ClusterParts {
             specs.forEach(spec -> SecretSources.of(spec).forEach(secrets::add));
             progress.accept("Reading settings, replicas, events, specifications and the journal.");
             Path journal = bundle.scratch(JournalSlice.FILE);
-            Future<Answer> export = questions.ask(() -> commandLine.apply(JournalSlice.command(journal, since)));
+            Future<CommandOutput> export = questions.ask(() -> commandLine.apply(JournalSlice.command(journal, since)));
             ask("settings.txt", this::unlessLost, "settings", "show");
             ask("replicas.txt", this::unlessLost, "replicas");
             ask("events.txt", this::unlessLost, "events", "--last", EVENTS);
@@ -86,12 +80,12 @@ final class ClusterParts {
         }
     }
 
-    private void ask(String file, Function<List<String>, Answer> how, String... command) {
+    private void ask(String file, Function<List<String>, CommandOutput> how, String... command) {
         parts.add(new Part(file, List.of(command), questions.ask(() -> how.apply(List.of(command)))));
     }
 
-    private Answer unlessLost(List<String> command) {
-        Answer answer = lost != null ? lost : commandLine.apply(command);
+    private CommandOutput unlessLost(List<String> command) {
+        CommandOutput answer = lost != null ? lost : commandLine.apply(command);
         if (answer.code() == ExitCode.NO_ANSWER) {
             lost = answer;
         }
@@ -99,7 +93,7 @@ final class ClusterParts {
     }
 
     private void add(Bundle bundle, Part part) throws IOException {
-        Optional<Answer> answer = resultOf(part.file(), part.answer());
+        Optional<CommandOutput> answer = resultOf(part.file(), part.answer());
         if (answer.isPresent()) {
             // A specification stays a file that 'guest add' reads.
             String text = answer.get().out()
@@ -110,7 +104,7 @@ final class ClusterParts {
         }
     }
 
-    private void addJournal(Bundle bundle, Future<Answer> export, Path file, Instant since) throws IOException {
+    private void addJournal(Bundle bundle, Future<CommandOutput> export, Path file, Instant since) throws IOException {
         if (resultOf(JournalSlice.FILE, export).isEmpty()) {
             return;
         }
@@ -128,9 +122,9 @@ final class ClusterParts {
     }
 
     /** Records the part as missing if there is no result. */
-    private Optional<Answer> resultOf(String file, Future<Answer> asked) {
+    private Optional<CommandOutput> resultOf(String file, Future<CommandOutput> asked) {
         try {
-            Answer answer = questions.answer(asked);
+            CommandOutput answer = questions.answer(asked);
             if (answer.hasResult()) {
                 return Optional.of(answer);
             }

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.alerts;
+package dev.holdfast.view.overview;
 
 import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.alert.AlertSilence;
@@ -18,9 +18,9 @@ import java.util.List;
  *
  * @param asOf when the cluster last decided
  */
-record AlertsText(Attention alerts, Instant asOf) {
+public record AlertsText(Attention alerts, Instant asOf) {
 
-    String text() {
+    public String text() {
         List<String> lines = new ArrayList<>();
         AlertSilence silence = alerts.silence();
         lines.add(
@@ -49,7 +49,7 @@ record AlertsText(Attention alerts, Instant asOf) {
                 + (last.at() == null ? "" : " at " + seconds(last.at())) + " (" + plain(last.detail()) + ")";
     }
 
-    Fields fields() {
+    public Fields fields() {
         return Fields.of("on", alerts.alertsOn())
                 .and("settle", alerts.settle())
                 .and("silence", alerts.silence() == null ? null : fields(alerts.silence()))

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.alerts;
+package dev.holdfast.view.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

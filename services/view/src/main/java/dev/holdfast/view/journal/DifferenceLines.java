@@ -1,4 +1,4 @@
-package dev.holdfast.cli.audit;
+package dev.holdfast.view.journal;
 
 import dev.holdfast.audit.whatif.Difference;
 import dev.holdfast.audit.whatif.Difference.Change;
@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How differences are shown. */
-final class DifferenceLines {
+public final class DifferenceLines {
 
     private DifferenceLines() {}
 
-    static Listing<Difference> listing() {
+    public static Listing<Difference> listing() {
         return new Listing<Difference>(DifferenceLines::fields)
                 .column("TIME", difference -> difference.moment().recordedAt().toString())
                 .column("EVENT", DifferenceLines::event)
@@ -68,7 +68,7 @@ final class DifferenceLines {
     }
 
     /** All of it in one line. */
-    static String summary(List<Difference> differences) {
+    public static String summary(List<Difference> differences) {
         List<Difference> fencings = of(differences, Kind.FENCING);
         List<Difference> leases = of(differences, Kind.LEASE);
         return fencings.size() + " fencings: " + counted(fencings) + "; " + leases.size() + " leases that end: "

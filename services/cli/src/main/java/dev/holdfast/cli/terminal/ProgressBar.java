@@ -1,10 +1,11 @@
-package dev.holdfast.cli.audit;
+package dev.holdfast.cli.terminal;
 
 import dev.holdfast.audit.check.Bounds;
+import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.output.Screen;
 
 /** How far a verb has come through a journal: on a terminal a bar that moves, elsewhere a line now and then. */
-final class ProgressBar {
+final class ProgressBar implements ProgressListener.Pass {
 
     private static final int WIDTH = 30;
     private static final long TERMINAL_EVERY_NANOS = 100_000_000L;
@@ -27,7 +28,8 @@ final class ProgressBar {
         this.total = bounds.head() == null ? 0 : bounds.head().entries();
     }
 
-    void at(long entries) {
+    @Override
+    public void at(long entries) {
         long now = System.nanoTime();
         if (now - shown < (terminal ? TERMINAL_EVERY_NANOS : ELSEWHERE_EVERY_NANOS)) {
             return;
@@ -42,7 +44,8 @@ final class ProgressBar {
     }
 
     /** All is done: the bar goes. */
-    void end(long entries) {
+    @Override
+    public void end(long entries) {
         if (terminal && shown != begun) {
             screen.err().println("\r" + text(entries));
             screen.err().flush();
