@@ -84,6 +84,7 @@ class DatabaseGuestIT {
     }
 
     @Test
+    @Tag("release")
     void onSigtermItEndsInOrderAndSaysSo() throws Exception {
         int port = GuestProcess.freePort();
         Process database = database("live", port, 1);
@@ -96,6 +97,7 @@ class DatabaseGuestIT {
     }
 
     @Test
+    @Tag("release")
     void oneThatWasCutWhileItWasMadeIsMadeAnew() throws Exception {
         Path volume = Files.createDirectories(folder.resolve("live"));
         Files.writeString(volume.resolve("shop.properties"), "version=2.7.4\nmodified=yes\n");
@@ -105,6 +107,7 @@ class DatabaseGuestIT {
     }
 
     @Test
+    @Tag("release")
     void aDatabaseThatCannotListenEndsAndSaysWhy() throws Exception {
         int port = GuestProcess.freePort();
         GuestProcess.connect(database("live", port, 1), port).close();
@@ -116,6 +119,7 @@ class DatabaseGuestIT {
     }
 
     @Test
+    @Tag("release")
     void aBadArgumentIsRefusedWithItsName() throws Exception {
         Process guest = GuestProcess.java(folder.resolve("out"), DatabaseGuest.class.getName(), "--volumes=/x");
         assertThat(guest.waitFor(60, TimeUnit.SECONDS)).isTrue();

@@ -143,6 +143,7 @@ class MachineRunTest {
     }
 
     @Test
+    @Tag("release")
     void aCrashInsideIsToldFromAShutdownAndARebootIsNeither() throws Exception {
         try (ProbeLoop _ = probing(BOOTS_WITHIN)) {
             assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
@@ -209,6 +210,7 @@ class MachineRunTest {
     }
 
     @Test
+    @Tag("release")
     void aShutdownFromInsideIsSaid() throws Exception {
         awaitAnswer();
         ask("do?poweroff");

@@ -37,7 +37,7 @@ class BackupBenchTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
     void threeDaysAreBackedUpThinnedAndRestored() {
         List<String> lines = bench("--year --days 3 --size 3 --keep 0s,0s,0s");
 
