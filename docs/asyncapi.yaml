@@ -3062,7 +3062,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
       x-version: 5
-      x-derived-id: 1450271583
+      x-derived-id: 2037315725
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3477,6 +3477,23 @@ components:
                           - name: guest
                             type: string
                             doc: Name of the guest; equal to the record's key.
+                      - type: record
+                        name: ReplaceVolume
+                        doc: Has a backup that is staged on a node take the place of a stopped guest's volume at its next
+                          start.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest; equal to the record's key.
+                          - name: node
+                            type: string
+                            doc: Name of the node that has the guest's newest volume and the staged data.
+                          - name: backup
+                            type: string
+                            doc: Id of the backup.
+                          - name: label
+                            type: string
+                            doc: Names the staged data. The node takes no data that has another label, or none.
                     doc: What is asked.
                   - name: seen
                     type:
@@ -3555,7 +3572,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
       x-version: 5
-      x-derived-id: 1586134342
+      x-derived-id: 1149660216
       schema:
         type: record
         name: GuestCommandsValue
@@ -4176,6 +4193,25 @@ components:
                             the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
                     doc: The guest's specification, as it was when this was decided.
+                  - name: replacement
+                    type:
+                      - 'null'
+                      - type: record
+                        name: VolumeReplacement
+                        doc: The order to put a staged backup in the place of a guest's live volume, which becomes a branch.
+                        fields:
+                          - name: backup
+                            type: string
+                            doc: Id of the backup.
+                          - name: label
+                            type: string
+                            doc: Names the staged data. The node takes no data that has another label, or none.
+                          - name: epoch
+                            type: long
+                            doc: The cluster's greatest epoch when this was ordered. The order is void for a volume that was
+                              promoted later.
+                    doc: 'The backup that is to replace its volume first. Null: none.'
+                    default: null
               - type: record
                 name: StopGuest
                 doc: Recovery on that node is to stop the guest and to report when it is verified dead.
@@ -5610,7 +5646,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 8
-      x-derived-id: 1641701165
+      x-derived-id: 1235891804
       schema:
         type: record
         name: ClusterEventsValue
@@ -7061,6 +7097,26 @@ components:
                                     follow; the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                                   default: null
                             doc: The guest's specification, as it was when this was decided.
+                          - name: replacement
+                            type:
+                              - 'null'
+                              - type: record
+                                name: VolumeReplacement
+                                doc: The order to put a staged backup in the place of a guest's live volume, which becomes
+                                  a branch.
+                                fields:
+                                  - name: backup
+                                    type: string
+                                    doc: Id of the backup.
+                                  - name: label
+                                    type: string
+                                    doc: Names the staged data. The node takes no data that has another label, or none.
+                                  - name: epoch
+                                    type: long
+                                    doc: The cluster's greatest epoch when this was ordered. The order is void for a volume
+                                      that was promoted later.
+                            doc: 'The backup that is to replace its volume first. Null: none.'
+                            default: null
                       - type: record
                         name: StopGuest
                         doc: Recovery on that node is to stop the guest and to report when it is verified dead.
@@ -9040,13 +9096,29 @@ components:
                               - string
                             doc: 'Why it is not deleted yet, for people. Null: it is deleted.'
                             default: null
+                      - type: record
+                        name: ReplacementOrdered
+                        doc: A guest's volume is to be replaced by a backup at its next start. An earlier such order is void.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node that has the volume.
+                          - name: who
+                            type: string
+                            doc: Who asked for it.
+                          - name: replacement
+                            type: VolumeReplacement
+                            doc: The order.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 8
-      x-derived-id: 1745654975
+      x-derived-id: 1672381942
       schema:
         type: record
         name: ClusterStateValue
@@ -12153,12 +12225,31 @@ components:
                       values: long
                     doc: 'Per file of a disk its size in bytes, as the node that ran the machine said last. Default: not known.'
                     default: {}
+                  - name: replacement
+                    type:
+                      - 'null'
+                      - type: record
+                        name: VolumeReplacement
+                        doc: The order to put a staged backup in the place of a guest's live volume, which becomes a branch.
+                        fields:
+                          - name: backup
+                            type: string
+                            doc: Id of the backup.
+                          - name: label
+                            type: string
+                            doc: Names the staged data. The node takes no data that has another label, or none.
+                          - name: epoch
+                            type: long
+                            doc: The cluster's greatest epoch when this was ordered. The order is void for a volume that was
+                              promoted later.
+                    doc: 'The backup that is to replace its volume, until a start is confirmed. Null: none.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 8
-      x-derived-id: 1922421426
+      x-derived-id: 1795077107
       schema:
         type: record
         name: AuditJournalValue
@@ -13688,6 +13779,26 @@ components:
                                           follow; the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                                         default: null
                                   doc: The guest's specification, as it was when this was decided.
+                                - name: replacement
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: VolumeReplacement
+                                      doc: The order to put a staged backup in the place of a guest's live volume, which becomes
+                                        a branch.
+                                      fields:
+                                        - name: backup
+                                          type: string
+                                          doc: Id of the backup.
+                                        - name: label
+                                          type: string
+                                          doc: Names the staged data. The node takes no data that has another label, or none.
+                                        - name: epoch
+                                          type: long
+                                          doc: The cluster's greatest epoch when this was ordered. The order is void for a
+                                            volume that was promoted later.
+                                  doc: 'The backup that is to replace its volume first. Null: none.'
+                                  default: null
                             - type: record
                               name: StopGuest
                               doc: Recovery on that node is to stop the guest and to report when it is verified dead.
@@ -15678,6 +15789,23 @@ components:
                                     - string
                                   doc: 'Why it is not deleted yet, for people. Null: it is deleted.'
                                   default: null
+                            - type: record
+                              name: ReplacementOrdered
+                              doc: A guest's volume is to be replaced by a backup at its next start. An earlier such order
+                                is void.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node that has the volume.
+                                - name: who
+                                  type: string
+                                  doc: Who asked for it.
+                                - name: replacement
+                                  type: VolumeReplacement
+                                  doc: The order.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -8,6 +8,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Move;
+import dev.holdfast.core.volume.VolumeReplacement;
 import java.time.Duration;
 import java.util.List;
 
@@ -300,10 +301,19 @@ public sealed interface GuestEvent extends Event
      * Start it.
      *
      * @param newVolume true only for a guest that has never started: an empty volume is made
+     * @param replacement of its volume, to be carried out first; null for none
      */
     record StartGuest(
-            String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec)
+            String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec,
+            VolumeReplacement replacement)
             implements GuestCommand {
+
+        /** A start that replaces no volume. */
+        public StartGuest(
+                String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec) {
+            this(guest, epoch, node, incarnation, newVolume, spec, null);
+        }
+
         @Override
         public String summary() {
             return guest + ": start on " + node + " under epoch " + epoch;

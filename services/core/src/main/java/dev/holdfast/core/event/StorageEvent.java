@@ -1,8 +1,9 @@
 package dev.holdfast.core.event;
 
+import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.List;
 
-/** A decision about the name of a guest, or about the data of a removed one. */
+/** A decision about the name or the data of a guest. */
 public sealed interface StorageEvent extends GuestEvent {
 
     /** It gets that name as soon as nothing can run it. */
@@ -18,6 +19,15 @@ public sealed interface StorageEvent extends GuestEvent {
         @Override
         public String summary() {
             return from + " is renamed to " + guest;
+        }
+    }
+
+    /** Its volume is to be replaced by a backup at its next start. An earlier such order is void. */
+    record ReplacementOrdered(String guest, String node, String who, VolumeReplacement replacement)
+            implements StorageEvent {
+        @Override
+        public String summary() {
+            return guest + ": " + who + " has its volume on " + node + " replaced by backup " + replacement.backup();
         }
     }
 

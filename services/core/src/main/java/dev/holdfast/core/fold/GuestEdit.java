@@ -14,6 +14,7 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.Supervision;
+import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class GuestEdit {
     public Backups backups;
     Supervision supervision;
     Map<String, Long> disks;
+    VolumeReplacement replacement;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -70,12 +72,13 @@ public final class GuestEdit {
         backups = from.backups();
         supervision = from.supervised();
         disks = from.disks();
+        replacement = from.replacement();
     }
 
     public GuestState done() {
         return new GuestState(
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks);
+                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement);
     }
 }

@@ -169,6 +169,7 @@ final class GuestFold {
                 }
             }
             case GuestEvent.StartConfirmed e -> {
+                edit.replacement = null;
                 edit.finalSnapshot = null;
                 edit.lossAccepted = false;
                 edit.attempts = edit.attempts.started();

@@ -200,6 +200,13 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     /** Removes the guest, if it is there, and has every node delete its data. Backups stay. */
     public record DeleteGuestData(String guest) implements StorageRequest {}
 
+    /**
+     * Has a backup that is staged on that node take the place of the stopped guest's volume at its next start.
+     *
+     * @param label names the staged data
+     */
+    public record ReplaceVolume(String guest, String node, String backup, String label) implements StorageRequest {}
+
     /** What is asked about a guest's backups. It changes nothing of what runs where. */
     public sealed interface BackupCommand extends Request {
 

@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import java.util.Set;
  * @param backups null unless its specification says {@code backup:}
  * @param supervision null if there is none of it
  * @param disks bytes of each disk of its machine, by file, as the node that ran it said last (soft state)
+ * @param replacement of its volume by a backup, from the order until a start is confirmed; null for none
  */
 public record GuestState(
         String name,
@@ -59,7 +61,8 @@ public record GuestState(
         Replication replication,
         Backups backups,
         Supervision supervision,
-        Map<String, Long> disks) {
+        Map<String, Long> disks,
+        VolumeReplacement replacement) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -88,7 +91,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of());
+                replication, backups, supervision, Map.of(), null);
     }
 
     /** One without backups. */

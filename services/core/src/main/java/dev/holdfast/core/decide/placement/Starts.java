@@ -96,7 +96,8 @@ public final class Starts {
     /** Orders the start, and that its replication stays paused if it is: before the first snapshot is due. */
     static void order(Turn turn, GuestState guest, Runner runner, boolean newVolume) {
         turn.decide(Rule.R8_POSSIBLE_RUNNERS, new GuestEvent.StartGuest(
-                guest.name(), runner.epoch(), runner.node(), runner.incarnation(), newVolume, guest.spec()));
+                guest.name(), runner.epoch(), runner.node(), runner.incarnation(), newVolume, guest.spec(),
+                guest.replacement()));
         if (guest.replication().isPaused()) {
             ReplicationCommands.hold(turn, guest, runner, true);
         }

@@ -12,6 +12,7 @@ import dev.holdfast.core.decide.placement.Deletions;
 import dev.holdfast.core.decide.placement.DrillRule;
 import dev.holdfast.core.decide.placement.GuestMaintenance;
 import dev.holdfast.core.decide.placement.ReplicationCommands;
+import dev.holdfast.core.decide.placement.Restores;
 import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
@@ -55,6 +56,8 @@ public final class Commands {
                 onNode(turn, command, test.node(), (t, node) -> WatchdogRules.answer(t, node, command));
             case OperatorCommand.RenameGuest rename ->
                 onGuest(turn, command, rename.guest(), (t, guest) -> Renames.answer(t, guest, rename));
+            case OperatorCommand.ReplaceVolume replace -> onGuest(
+                    turn, command, replace.guest(), (t, guest) -> Restores.answer(t, guest, replace, command.who()));
             case OperatorCommand.DeleteGuestData delete -> answer(turn, command, Deletions.answer(turn, delete.guest()));
             case OperatorCommand.DeclareGuest declare -> { }
             case OperatorCommand.ConfirmOff confirmed -> { }
