@@ -1,7 +1,6 @@
 package dev.holdfast.lab.demo;
 
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.lab.load.Gap;
 import dev.holdfast.lab.load.LoadListener;
@@ -42,12 +41,16 @@ final class Story implements LoadListener {
         }
     }
 
+    /** The log's own figures for outage and loss are left out: the result states what the client saw. */
     private void tell(Decided decided) {
         long millis = pulledAt.millisTo(decided.at());
-        Event event = decided.decision().event();
-        // A recovery has the log's own figures for outage and loss. The result states what the client saw.
-        if (millis >= 0 && !(event instanceof ClusterEvent.CommandAnswered || event instanceof GuestEvent.GuestRecovered)) {
-            narrator.at(millis, decided.entity(), decided.summary());
+        String text = switch (decided.decision().event()) {
+            case ClusterEvent.CommandAnswered _, GuestEvent.GuestRecovered _ -> null;
+            case GuestEvent.PromotionCompleted promoted -> promoted.guest() + " promoted on " + promoted.node();
+            default -> decided.summary();
+        };
+        if (millis >= 0 && text != null) {
+            narrator.at(millis, decided.entity(), text);
         }
     }
 
