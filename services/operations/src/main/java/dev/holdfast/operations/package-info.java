@@ -1,5 +1,5 @@
 /**
- * Holds each use case once, for the command line and the console. In go the request of a person and access to a
- * cluster. Out come values to show, and commands on the log.
+ * Holds each use case once, for the command line and the console. In go plain values and an {@code OperationContext}.
+ * Out come requests on the log, values to show, and progress for a listener.
  */
 package dev.holdfast.operations;

@@ -46,7 +46,7 @@ final class SecurityEnable extends SetupVerb {
         ClusterConfig config = config();
         ClusterFolder folder = currentFolder();
         boolean wasOpen = !config.secure() || ClosingStage.of(folder) != ClosingStage.NONE;
-        Lobby lobby = new Lobby(screen());
+        Lobby lobby = lobby();
         String text = lobby.conclude(config.name(), () -> {
             if (wasOpen) {
                 close(config, folder, lobby);

@@ -2,7 +2,7 @@ package dev.holdfast.cli.alerts;
 
 import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.operations.alerts.AlertRequests;
-import dev.holdfast.operations.alerts.Installation;
+import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
@@ -37,7 +37,7 @@ final class AlertsSet extends AlertsVerb {
 
     @Override
     public Integer call() {
-        Installation installation = Installation.of(file, config(), nodesHere());
+        SecretInstallation installation = SecretInstallation.of(file, config(), nodesHere());
         screen().progress(installation.text());
         return operate(change, context -> {
             Operator.Answer answer = new AlertRequests(context).enable(settle).orRefused();

@@ -4,8 +4,8 @@ import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.operations.restore.BackupFiles;
 import dev.holdfast.operations.restore.BackupFinder;
 import dev.holdfast.operations.restore.Chosen;
-import dev.holdfast.operations.restore.OneFile;
 import dev.holdfast.operations.restore.PathInBackup;
+import dev.holdfast.operations.restore.RestoredFile;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Size;
@@ -59,7 +59,7 @@ final class BackupGet extends BackupReading {
                     "name one file. For all of them use './holdfast backup restore " + guest + " --to FOLDER'");
         }
         Path written = (to == null ? Path.of(wanted.names().getLast()) : to).toAbsolutePath();
-        OneFile file = new OneFile(written, force);
+        RestoredFile file = new RestoredFile(written, force);
         BackupFiles files = new BackupFiles(disk.chosen(), progress());
         try (BackupTargetAccess at = openToRead(guest)) {
             Chosen backup = BackupFinder.attempt(() -> finder().choose(at, guest, wish()));

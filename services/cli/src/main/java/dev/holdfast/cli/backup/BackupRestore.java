@@ -7,7 +7,7 @@ import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.operations.restore.BackupFiles;
 import dev.holdfast.operations.restore.BackupFinder;
 import dev.holdfast.operations.restore.ClusterRestore;
-import dev.holdfast.operations.restore.ToFolder;
+import dev.holdfast.operations.restore.RestoreToFolder;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -129,7 +129,7 @@ final class BackupRestore extends BackupReading {
     }
 
     private int intoFolder() throws BackupException, IOException, InterruptedException {
-        ToFolder folder = new ToFolder(to);
+        RestoreToFolder folder = new RestoreToFolder(to);
         folder.requireUsable();
         try (BackupTargetAccess at = openToRead(guest)) {
             if (guest != null) {

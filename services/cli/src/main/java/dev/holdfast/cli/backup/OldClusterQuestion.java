@@ -1,8 +1,8 @@
 package dev.holdfast.cli.backup;
 
+import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.view.Failure;
-import java.io.Console;
 import java.util.List;
 
 /**
@@ -19,11 +19,10 @@ record OldClusterQuestion(boolean confirmed) {
         }
         String danger = "These backups are from the cluster " + PlainText.line(String.join(", ", clusters))
                 + ". Nothing of it answers from here, but it may only be cut off. If it runs again, each guest runs twice.";
-        Console console = System.console();
-        if (console == null || !console.isTerminal()) {
+        if (!Terminal.isPresent()) {
             throw Failure.failed(danger + " If its machines are gone for good, add --old-cluster-is-gone");
         }
-        String answer = console.readLine("%s%nAre its machines gone for good? Type 'gone' to go on: ", danger);
+        String answer = System.console().readLine("%s%nAre its machines gone for good? Type 'gone' to go on: ", danger);
         if (answer == null || !answer.strip().equalsIgnoreCase("gone")) {
             throw Failure.failed("not confirmed. Nothing was restored");
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.doctor;
 
+import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.doctor.Check;
@@ -8,7 +9,6 @@ import dev.holdfast.operations.doctor.Verdict;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.OutputFormat;
-import dev.holdfast.view.output.Paragraph;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -47,7 +47,7 @@ public final class DoctorCommand extends Verb implements TopCommand {
     public Integer call() {
         List<Check> checks = Examination.worstFirst(new Examination(config(), data()).run());
         if (screen().format() == OutputFormat.TEXT) {
-            CheckText.lines(checks, Paragraph.width()).forEach(screen()::line);
+            CheckText.lines(checks, Terminal.width()).forEach(screen()::line);
         } else {
             screen().list(LISTING, checks);
         }

@@ -1,2 +1,2 @@
-/** Looks a cluster over and says what is not as it should be. Nothing here changes anything. */
+/** The {@code doctor} command. */
 package dev.holdfast.cli.doctor;

@@ -1,2 +1,2 @@
-/** Rehearses failovers on a live cluster, within what the owners of its guests allow, and files the receipts. */
+/** The {@code drill}, {@code settings rehearse} and {@code settings gap} commands. */
 package dev.holdfast.cli.drill;

@@ -1,8 +1,9 @@
 package dev.holdfast.cli.fence;
 
+import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.security.FenceSecrets;
-import dev.holdfast.operations.alerts.Installation;
+import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.operations.fence.FenceSecretStore;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
@@ -42,9 +43,8 @@ public final class FenceSecret extends Verb {
             throw Failure.badInput(
                     "NAME must be up to 63 letters, digits, - and _. Give the name here, not the password");
         }
-        Console console = System.console();
-        Installation stored = new FenceSecretStore(config(), nodesHere())
-                .store(name, () -> console != null && console.isTerminal() ? typed(console) : piped(System.in));
+        SecretInstallation stored = new FenceSecretStore(config(), nodesHere())
+                .store(name, () -> Terminal.isPresent() ? typed(System.console()) : piped(System.in));
         String rest = " Run the same command on " + String.join(", ", stored.elsewhere()) + ".";
         screen().result(
                 "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."

@@ -24,8 +24,7 @@ final class KafkaFeatures {
         } catch (KafkaException | Failure noAnswer) {
             return stay(noAnswer.getMessage());
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

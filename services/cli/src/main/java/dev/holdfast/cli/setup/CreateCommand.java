@@ -73,7 +73,7 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
         });
         Blueprint blueprint =
                 new Blueprint(name, Blueprint.of(nodes, profile).nodes(), profile, Optional.empty(), Optional.ofNullable(dataset), true);
-        Lobby lobby = new Lobby(screen());
+        Lobby lobby = lobby();
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             Creation creation = new Creation(
                     blueprint, Optional.ofNullable(domain), Greeting.ofNew(node, address()), here, lobby);

@@ -34,7 +34,7 @@ public final class InviteCommand extends SetupVerb implements TopCommand {
             throw Failure.badInput("all nodes of cluster " + config.name() + " are on this host. Add one with './holdfast node add'");
         }
         ClusterFolder folder = currentFolder();
-        Lobby lobby = new Lobby(screen());
+        Lobby lobby = lobby();
         Enrolment enrolment = new Enrolment(folder, config, lobby, command -> run(command, folder, lobby));
         String text = lobby.conclude(config.name(), () -> enrolment.run(address(), timeout()));
         screen().result(text, Fields.of("name", config.name()).and("node", lobby.members().getFirst().node()));

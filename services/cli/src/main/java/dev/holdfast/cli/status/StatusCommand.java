@@ -1,6 +1,7 @@
 package dev.holdfast.cli.status;
 
 import dev.holdfast.cli.audit.JournalOption;
+import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Troubles;
@@ -136,7 +137,7 @@ public final class StatusCommand extends Verb implements TopCommand {
             screen().line(Json.line(StatusFields.of(name, overview, backups, notices)));
             return ExitCode.OK;
         }
-        int width = Paragraph.width();
+        int width = Terminal.width();
         Stream.concat(ClusterLines.text(name, overview, when).stream(), notices.stream().map(Notice::sentence))
                 .flatMap(line -> Paragraph.lines(Wording.here(line), width, 4).stream())
                 .forEach(screen()::line);

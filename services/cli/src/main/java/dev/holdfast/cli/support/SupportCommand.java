@@ -6,8 +6,8 @@ import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.operations.local.NodeHere;
+import dev.holdfast.operations.support.BundleContents;
 import dev.holdfast.operations.support.CommandOutput;
-import dev.holdfast.operations.support.Contents;
 import dev.holdfast.operations.support.LocalFiles;
 import dev.holdfast.operations.support.SupportBundle;
 import dev.holdfast.view.ExitCode;
@@ -133,19 +133,19 @@ public final class SupportCommand extends Verb implements TopCommand {
         return new CommandOutput(code, out.toString(), err.toString());
     }
 
-    private void show(Path target, long bytes, List<Contents.Missing> missing) {
+    private void show(Path target, long bytes, List<BundleContents.Missing> missing) {
         missing.stream()
-                .map(Contents.Missing::why)
+                .map(BundleContents.Missing::why)
                 .distinct()
                 .forEach(why -> screen().progress("Missing "
                         + missing.stream()
                                 .filter(each -> each.why().equals(why))
-                                .map(Contents.Missing::part)
+                                .map(BundleContents.Missing::part)
                                 .collect(Collectors.joining(", "))
                         + ": " + why));
         screen().result(
                         "Wrote " + target + " (" + Size.of(bytes) + "). Read it before you send it; start with "
-                                + Contents.FILE + ".",
+                                + BundleContents.FILE + ".",
                         Fields.of("file", target.toString())
                                 .and("bytes", bytes)
                                 .and(

@@ -1,2 +1,2 @@
-/** The command {@code support}: one zip file with logs, settings, specifications and journal, and without secrets. */
+/** The {@code support} command. */
 package dev.holdfast.cli.support;

@@ -16,7 +16,7 @@ final class CopyProgress implements ProgressListener.Copy {
     private final Screen screen;
     private final String what;
     private final long total;
-    private final boolean terminal = System.console() != null && System.console().isTerminal();
+    private final boolean terminal = Terminal.isPresent();
     private final long begun = System.nanoTime();
     private long shown = begun;
 

@@ -14,7 +14,7 @@ final class ProgressBar implements ProgressListener.Pass {
     private final Screen screen;
     private final String verb;
     private final long total;
-    private final boolean terminal = System.console() != null && System.console().isTerminal();
+    private final boolean terminal = Terminal.isPresent();
     private final long begun = System.nanoTime();
     private long shown = begun;
 

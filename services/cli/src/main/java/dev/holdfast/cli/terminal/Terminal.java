@@ -8,14 +8,28 @@ public final class Terminal implements AutoCloseable {
 
     private static final File TTY = new File("/dev/tty");
 
+    /** Narrower ones are not worth the lines. */
+    private static final int NARROWEST = 60;
+
     private final String before;
 
     private Terminal(String before) {
         this.before = before;
     }
 
+    public static boolean isPresent() {
+        return System.console() != null && System.console().isTerminal();
+    }
+
+    /** Its columns; 0 if there is none, or it does not say. */
+    public static int width() {
+        String[] size = (isPresent() ? stty("size") : "").split(" ");
+        int columns = size.length == 2 && size[1].matches("\\d{1,5}") ? Integer.parseInt(size[1]) : 0;
+        return columns == 0 ? 0 : Math.max(NARROWEST, columns);
+    }
+
     public static Terminal raw() {
-        String before = System.console() != null && System.console().isTerminal() ? stty("-g") : "";
+        String before = isPresent() ? stty("-g") : "";
         if (!before.isEmpty()) {
             stty("raw", "-echo");
         }

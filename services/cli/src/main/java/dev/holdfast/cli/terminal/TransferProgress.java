@@ -21,7 +21,7 @@ public final class TransferProgress implements ProgressListener.Transfer {
     private long shownAtNanos;
 
     public TransferProgress(Screen screen) {
-        this(screen.err(), System.console() != null && System.console().isTerminal(), System::nanoTime);
+        this(screen.err(), Terminal.isPresent(), System::nanoTime);
     }
 
     TransferProgress(PrintWriter err, boolean isTerminal, LongSupplier nanos) {

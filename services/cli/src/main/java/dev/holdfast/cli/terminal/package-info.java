@@ -1,2 +1,2 @@
-/** What needs a terminal: questions, lines of progress, and the serial console of a virtual machine. */
+/** What needs a terminal: questions, lines of progress, its width and its raw mode. */
 package dev.holdfast.cli.terminal;

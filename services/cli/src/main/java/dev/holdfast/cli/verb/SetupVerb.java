@@ -6,7 +6,9 @@ import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.local.UnitFolder;
+import dev.holdfast.setup.join.Lobby;
 import dev.holdfast.setup.join.LocalNetwork;
+import dev.holdfast.view.output.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -32,6 +34,12 @@ public abstract class SetupVerb extends Verb {
 
     protected final String address() {
         return address != null ? address : NodeHere.find().map(NodeConfig::address).orElseGet(LocalNetwork::defaultAddress);
+    }
+
+    protected final Lobby lobby() {
+        return new Lobby(screen()::progress, (where, at, code) -> screen().result(
+                "Run this on %s. The code is valid for one hour.%n    ./holdfast join %s %s".formatted(where, at, code),
+                Fields.of("address", at).and("code", code)));
     }
 
     protected final Duration timeout() {

@@ -9,7 +9,7 @@ import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cli.Main;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.operations.local.Waiting;
-import dev.holdfast.operations.restore.OneFile;
+import dev.holdfast.operations.restore.RestoredFile;
 import dev.holdfast.operations.restore.SmallCluster;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
@@ -198,7 +198,7 @@ class WithoutClusterTest {
 
     @Test
     void aGetThatFailsLeavesNoHalfFile() {
-        assertThatThrownBy(() -> new OneFile(folder.resolve("got"), false).write(part -> {
+        assertThatThrownBy(() -> new RestoredFile(folder.resolve("got"), false).write(part -> {
                     Files.writeString(part, "half");
                     throw new IOException("cut");
                 }))

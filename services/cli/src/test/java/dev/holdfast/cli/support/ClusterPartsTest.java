@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cli.Holdfast;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.operations.support.Bundle;
+import dev.holdfast.operations.support.BundleContents;
 import dev.holdfast.operations.support.ClusterParts;
 import dev.holdfast.operations.support.CommandOutput;
-import dev.holdfast.operations.support.Contents;
 import dev.holdfast.operations.support.JournalSlice;
-import dev.holdfast.operations.support.Questions;
 import dev.holdfast.operations.support.SecretSources;
 import dev.holdfast.operations.support.Secrets;
+import dev.holdfast.operations.support.SupportZip;
+import dev.holdfast.operations.support.TimedQuestions;
 import dev.holdfast.operations.support.Zips;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
@@ -43,7 +43,7 @@ class ClusterPartsTest {
     private static Path journal;
 
     private final Secrets secrets = new Secrets();
-    private final Contents contents = new Contents(secrets);
+    private final BundleContents contents = new BundleContents(secrets);
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
     @TempDir
@@ -67,7 +67,7 @@ class ClusterPartsTest {
                 .isZero();
         assertThat(contents.missing())
                 .allMatch(each -> each.why().contains(folder.toString()))
-                .extracting(Contents.Missing::part)
+                .extracting(BundleContents.Missing::part)
                 .containsExactly("doctor.txt", "settings.txt", "replicas.txt", "events.txt", "guests/db.yaml");
     }
 
@@ -136,8 +136,8 @@ class ClusterPartsTest {
 
     private Map<String, String> collect(Callable<List<GuestSpec>> specifications, Duration timeout) throws IOException {
         Path zip = folder.resolve("support.zip");
-        try (Bundle bundle = new Bundle(zip, false, contents);
-                Questions questions = new Questions(timeout)) {
+        try (SupportZip bundle = new SupportZip(zip, false, contents);
+                TimedQuestions questions = new TimedQuestions(timeout)) {
             new ClusterParts(questions, this::run, secrets, contents, _ -> {})
                     .addTo(bundle, specifications, Instant.EPOCH);
             bundle.complete();

@@ -8,7 +8,7 @@ import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.backup.TargetFacts;
-import dev.holdfast.operations.alerts.Installation;
+import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +47,7 @@ public record BackupTargetSetup(Consumer<String> progress) {
             boolean created = prepare(access, before, force);
             BackupTargetReport report = BackupTargetReport.of(access, facts, progress);
             nodes.install(target);
-            return new Installed(report, created, nodes, Installation.on(nodes.names(), config).elsewhere());
+            return new Installed(report, created, nodes, SecretInstallation.on(nodes.names(), config).elsewhere());
         }
     }
 

@@ -98,8 +98,7 @@ public final class Examination {
         } catch (ExecutionException failed) {
             checks.add(noAnswer(Reason.of(failed.getCause())));
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
         return checks;
     }
@@ -136,8 +135,7 @@ public final class Examination {
                         "ports", node, "cannot check the ports: " + Reason.of(failed.getCause()), "all ports answer",
                         "check the network and the node's host name"))));
             } catch (InterruptedException ending) {
-                Thread.currentThread().interrupt();
-                throw Failure.failed("interrupted");
+                throw Failure.interrupted();
             }
         }
         return reached;

@@ -88,8 +88,7 @@ record LogReading(
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof Failure why ? why : new IllegalStateException(failed.getCause());
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param before the state when it was asked for
  * @param nodes the nodes whose levels are read
  */
-public record CheckRound(ClusterState before, List<String> nodes) {
+record CheckRound(ClusterState before, List<String> nodes) {
 
     /** For the order and the answers to pass the log. */
     private static final Duration TRAVEL = Duration.ofSeconds(15);

@@ -4,7 +4,7 @@ import dev.holdfast.alerts.ReceiversFile;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.FenceSecrets;
-import dev.holdfast.operations.alerts.Installation;
+import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public record FenceSecretStore(ClusterConfig config, ClusterFolder folder) {
 
     /** @param secret is asked for only if a node is here */
-    public Installation store(String name, Supplier<String> secret) {
+    public SecretInstallation store(String name, Supplier<String> secret) {
         Set<String> here = ReceiversFile.onThisMachine(config, folder).keySet();
         if (here.isEmpty()) {
             throw Failure.failed(
@@ -34,6 +34,6 @@ public record FenceSecretStore(ClusterConfig config, ClusterFolder folder) {
                         + ". Repeat the command as the node's user");
             }
         }
-        return Installation.on(here, config);
+        return SecretInstallation.on(here, config);
     }
 }

@@ -57,8 +57,7 @@ public final class Tool {
         } catch (IOException failed) {
             throw Failure.failed("'" + String.join(" ", command) + "' could not be run: " + failed.getMessage(), failed);
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

@@ -151,8 +151,7 @@ public record AddressChange(OperationContext context, String node, String addres
         } catch (ExecutionException failed) {
             throw Failure.noAnswer("cannot ask the brokers which nodes are in sync: " + failed.getCause().getMessage());
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

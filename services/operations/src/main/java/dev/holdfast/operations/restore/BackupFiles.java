@@ -52,7 +52,7 @@ public record BackupFiles(InsideDisk disk, ProgressListener progress) {
                 names.add(new Name(each.path(), each.kind(), each.bytes(), each.mode(), each.modified()));
             });
         } else {
-            try (Scratch work = scratch()) {
+            try (ScratchFolder work = scratch()) {
                 fetchDisk(backup, work).list(wanted.names())
                         .forEach(each -> names.add(new Name(each.path(), each.kind(), each.bytes(), each.mode(), null)));
             }
@@ -62,14 +62,14 @@ public record BackupFiles(InsideDisk disk, ProgressListener progress) {
     }
 
     /** Returns the bytes written. */
-    public long get(Chosen backup, PathInBackup wanted, OneFile file)
+    public long get(Chosen backup, PathInBackup wanted, RestoredFile file)
             throws BackupException, IOException, InterruptedException {
         if (disk == null) {
             try (ProgressListener.Transfer transfer = progress.transfer()) {
                 return file.write(part -> backup.archive().get(backup.contents(), wanted.text(), part, transfer));
             }
         }
-        try (Scratch work = scratch()) {
+        try (ScratchFolder work = scratch()) {
             DiskReader reader = fetchDisk(backup, work);
             return file.write(part -> reader.copy(wanted.names(), part));
         }
@@ -90,14 +90,14 @@ public record BackupFiles(InsideDisk disk, ProgressListener progress) {
         };
     }
 
-    private Scratch scratch() throws IOException {
+    private ScratchFolder scratch() throws IOException {
         if (!Files.isDirectory(disk.scratch())) {
             throw Failure.badInput("--scratch " + disk.scratch() + " is no folder");
         }
-        return new Scratch(disk.scratch());
+        return new ScratchFolder(disk.scratch());
     }
 
-    private DiskReader fetchDisk(Chosen backup, Scratch work) throws BackupException, IOException, InterruptedException {
+    private DiskReader fetchDisk(Chosen backup, ScratchFolder work) throws BackupException, IOException, InterruptedException {
         String image = PathInBackup.of(disk.image()).text();
         progress.accept("Fetching the whole disk image %s into %s. It is deleted afterwards."
                 .formatted(PathInBackup.shown(image), disk.scratch()));

@@ -1,2 +1,2 @@
-/** Changes of a cluster's access list: people, refused certificates and machines, the authority. */
+/** Changes a cluster's access list, and lists, issues and revokes its certificates. */
 package dev.holdfast.operations.security;

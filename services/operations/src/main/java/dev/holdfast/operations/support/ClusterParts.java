@@ -1,7 +1,7 @@
 package dev.holdfast.operations.support;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.operations.support.Questions.Unanswered;
+import dev.holdfast.operations.support.TimedQuestions.Unanswered;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
@@ -26,20 +26,20 @@ public final class ClusterParts {
 
     private static final String EVENTS = "10000";
 
-    private final Questions questions;
+    private final TimedQuestions questions;
     private final Function<List<String>, CommandOutput> commandLine;
     private final Secrets secrets;
-    private final Contents contents;
+    private final BundleContents contents;
     private final Consumer<String> progress;
     private final List<Part> parts = new ArrayList<>();
     /** Set when the cluster stops answering in the second round. Parts that have not started then get this answer. */
     private volatile CommandOutput lost;
 
     public ClusterParts(
-            Questions questions,
+            TimedQuestions questions,
             Function<List<String>, CommandOutput> commandLine,
             Secrets secrets,
-            Contents contents,
+            BundleContents contents,
             Consumer<String> progress) {
         this.questions = questions;
         this.commandLine = commandLine;
@@ -49,7 +49,7 @@ public final class ClusterParts {
     }
 
     /** Also adds the passwords of the guests to the secrets, so call it before anything else is masked. */
-    public void addTo(Bundle bundle, Callable<List<GuestSpec>> specifications, Instant since) throws IOException {
+    public void addTo(SupportZip bundle, Callable<List<GuestSpec>> specifications, Instant since) throws IOException {
         Future<List<GuestSpec>> guests = questions.ask(specifications);
         ask("status.txt", commandLine, "status");
         ask("doctor.txt", commandLine, "doctor");
@@ -92,7 +92,7 @@ public final class ClusterParts {
         return answer;
     }
 
-    private void add(Bundle bundle, Part part) throws IOException {
+    private void add(SupportZip bundle, Part part) throws IOException {
         Optional<CommandOutput> answer = resultOf(part.file(), part.answer());
         if (answer.isPresent()) {
             // A specification stays a file that 'guest add' reads.
@@ -104,7 +104,7 @@ public final class ClusterParts {
         }
     }
 
-    private void addJournal(Bundle bundle, Future<CommandOutput> export, Path file, Instant since) throws IOException {
+    private void addJournal(SupportZip bundle, Future<CommandOutput> export, Path file, Instant since) throws IOException {
         if (resultOf(JournalSlice.FILE, export).isEmpty()) {
             return;
         }

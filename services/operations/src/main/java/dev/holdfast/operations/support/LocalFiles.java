@@ -37,12 +37,12 @@ public final class LocalFiles {
     private final ClusterFolder folder;
     private final Selection selection;
     private final Secrets secrets;
-    private final Contents contents;
+    private final BundleContents contents;
     private final List<Path> ownLogs = new ArrayList<>();
     private final List<Path> guestLogs = new ArrayList<>();
     private long room;
 
-    public LocalFiles(ClusterFolder folder, Selection selection, Secrets secrets, Contents contents) {
+    public LocalFiles(ClusterFolder folder, Selection selection, Secrets secrets, BundleContents contents) {
         this.folder = folder;
         this.selection = selection;
         this.secrets = secrets;
@@ -63,7 +63,7 @@ public final class LocalFiles {
     }
 
     /** @param members the nodes that the cluster has, as far as that is known */
-    public void addTo(Bundle bundle, List<String> members) throws IOException {
+    public void addTo(SupportZip bundle, List<String> members) throws IOException {
         if (exists(folder.clusterYaml())) {
             add(bundle, folder.clusterYaml(), CONFIG_BYTES);
         }
@@ -112,7 +112,7 @@ public final class LocalFiles {
     }
 
     /** A log that was just rotated is nearly empty, so the rotated file fills the rest of its share. */
-    private void addLog(Bundle bundle, Path log) throws IOException {
+    private void addLog(SupportZip bundle, Path log) throws IOException {
         String name = log.getFileName().toString();
         List<Path> files = Stream.of(name, name.replaceFirst("\\.log$", ".1.log"), name + ".1")
                 .map(log::resolveSibling)
@@ -138,7 +138,7 @@ public final class LocalFiles {
     }
 
     /** Returns how much of the allowance is used: all of it if the file was cut. */
-    private int add(Bundle bundle, Path file, int mostBytes) throws IOException {
+    private int add(SupportZip bundle, Path file, int mostBytes) throws IOException {
         FileTail tail;
         try {
             tail = FileTail.read(file, mostBytes, secrets);

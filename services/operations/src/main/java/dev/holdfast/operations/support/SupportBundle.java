@@ -40,7 +40,7 @@ public record SupportBundle(
     public record Scope(List<String> version, Instant now, Instant since, LocalFiles.Selection logs, Duration timeout) {}
 
     /** The size of the file, and the parts that it lacks. */
-    public record Result(long bytes, List<Contents.Missing> missing) {}
+    public record Result(long bytes, List<BundleContents.Missing> missing) {}
 
     /** @param replace whether the file may exist */
     public Result write(Path target, boolean replace, Scope scope) {
@@ -48,12 +48,12 @@ public record SupportBundle(
         Secrets secrets = new Secrets();
         SecretSources.ofMachine(folder, System.getenv()).forEach(secrets::add);
         cluster.flatMap(ClusterConfig::registryUrl).ifPresent(url -> SecretSources.of(url).forEach(secrets::add));
-        Contents contents = new Contents(secrets);
+        BundleContents contents = new BundleContents(secrets);
         describe(contents, cluster, scope);
-        try (Bundle bundle = new Bundle(target, replace, contents)) {
+        try (SupportZip bundle = new SupportZip(target, replace, contents)) {
             bundle.add("version.txt", "Holdfast, Java and the operating system", version(scope));
             progress.accept("Asking the cluster, for at most " + Span.of(scope.timeout()) + ".");
-            try (Questions questions = new Questions(scope.timeout())) {
+            try (TimedQuestions questions = new TimedQuestions(scope.timeout())) {
                 new ClusterParts(questions, commandLine, secrets, contents, progress)
                         .addTo(bundle, this::specifications, scope.since());
             }
@@ -86,7 +86,7 @@ public record SupportBundle(
         }
     }
 
-    private void describe(Contents contents, Optional<ClusterConfig> cluster, Scope scope) {
+    private void describe(BundleContents contents, Optional<ClusterConfig> cluster, Scope scope) {
         contents.note("Cluster: " + cluster.map(ClusterConfig::name).orElse("unknown") + ", in " + folder.root());
         contents.note("Written: " + scope.now() + " on " + Host.name());
         contents.note("");

@@ -1,2 +1,2 @@
-/** The serial line and the screen of a virtual machine, for a person. */
+/** Connects to the serial line and the screen of a virtual machine. */
 package dev.holdfast.operations.terminal;

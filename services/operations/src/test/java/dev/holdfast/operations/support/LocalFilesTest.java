@@ -19,7 +19,7 @@ class LocalFilesTest {
     private static final String LOG = "a/logs/node.log";
 
     private final Secrets secrets = new Secrets();
-    private final Contents contents = new Contents(secrets);
+    private final BundleContents contents = new BundleContents(secrets);
 
     @TempDir
     private Path data;
@@ -106,13 +106,13 @@ class LocalFilesTest {
         assertThat(collect(100, 1000)).containsOnlyKeys("contents.txt");
         assertThat(contents.missing())
                 .allMatch(each -> each.why().contains("symbolic link"))
-                .extracting(Contents.Missing::part)
+                .extracting(BundleContents.Missing::part)
                 .containsExactly("cluster.yaml", "a/", "b/logs/");
     }
 
     private Map<String, String> collect(int bytesPerLog, long bytesOfAllLogs) throws IOException {
         Path zip = elsewhere.resolve("support.zip");
-        try (Bundle bundle = new Bundle(zip, false, contents)) {
+        try (SupportZip bundle = new SupportZip(zip, false, contents)) {
             var selection = new LocalFiles.Selection(bytesPerLog, bytesOfAllLogs, true);
             new LocalFiles(new ClusterFolder(data), selection, secrets, contents).addTo(bundle, List.of("a", "b"));
             bundle.complete();

@@ -5,12 +5,11 @@ import dev.holdfast.setup.pairing.Channel;
 import dev.holdfast.setup.pairing.Invitation;
 import dev.holdfast.setup.pairing.JoinCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Screen;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The other machines that have joined with one code. They see the progress, and learn how it ends. */
@@ -23,24 +22,29 @@ public final class Lobby {
         Member admit(Greeting greeting, Machine machine);
     }
 
-    private final Screen screen;
+    /** Shows the person the code for the machines that {@code where} names. */
+    public interface Announcer {
+        void announce(String where, String address, String code);
+    }
+
+    private final Consumer<String> progress;
+    private final Announcer announcer;
     private final Map<Member, RemoteMachine> joined = new LinkedHashMap<>();
 
-    public Lobby(Screen screen) {
-        this.screen = screen;
+    public Lobby(Consumer<String> progress, Announcer announcer) {
+        this.progress = progress;
+        this.announcer = announcer;
     }
 
     /**
-     * Prints the line for the other machines, and waits until that many are admitted. Then the code has ended.
+     * Announces the code for the other machines, and waits until that many are admitted. Then the code has ended.
      *
      * @param where names them for people
      */
     public void gather(String address, int wanted, String where, Admission admission) {
         InetSocketAddress at = new InetSocketAddress(LocalNetwork.requireOwn(address), Invitation.PORT);
-        try (Invitation invitation = new Invitation(at, JoinCode.VALID, screen::progress)) {
-            String code = invitation.code().text();
-            screen.result("Run this on %s. The code is valid for one hour.%n    ./holdfast join %s %s".formatted(where, address, code),
-                    Fields.of("address", address).and("code", code));
+        try (Invitation invitation = new Invitation(at, JoinCode.VALID, progress)) {
+            announcer.announce(where, address, invitation.code().text());
             gather(invitation, wanted, admission);
         }
     }
@@ -55,7 +59,7 @@ public final class Lobby {
                 joined.put(member, machine);
                 say(member + " passed all checks." + (joined.size() < wanted ? " Waiting for " + (wanted - joined.size()) + " more." : ""));
             } catch (Failure | InvalidConfig refused) {
-                screen.progress("Refused " + channel.remoteAddress() + ": " + refused.getMessage());
+                progress.accept("Refused " + channel.remoteAddress() + ": " + refused.getMessage());
                 machine.end(Step.ABORT, Map.of("text", refused.getMessage() + "\nThe code is still valid: mend this and join again."));
             }
         }
@@ -67,7 +71,7 @@ public final class Lobby {
                 member.perform(Step.TELL_TIME, Map.of());
             } catch (Failure gone) {
                 joined.remove(member);
-                screen.progress(member + " has left. It may join again with the same code.");
+                progress.accept(member + " has left. It may join again with the same code.");
             }
         }
     }
@@ -78,7 +82,7 @@ public final class Lobby {
 
     /** Shows a line here and on all members. */
     public void say(String text) {
-        screen.progress(text);
+        progress.accept(text);
         for (Member member : members()) {
             try {
                 member.perform(Step.SAY, Map.of("text", text));

@@ -6,7 +6,6 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.LastBeats;
-import dev.holdfast.view.read.PresentState;
 import dev.holdfast.view.read.StateReader;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +52,7 @@ public final class CostReader {
     }
 
     private ClusterState state() {
-        return states.read().map(PresentState::state).orElse(ClusterState.EMPTY);
+        return states.stateOrEmpty();
     }
 
     /** The nodes of the act are not waited for: they go anyway. */
@@ -102,8 +101,7 @@ public final class CostReader {
         } catch (ExecutionException | KafkaException failed) {
             throw Failure.noAnswer("cannot ask the brokers which voters are in sync: " + failed.getMessage());
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 }

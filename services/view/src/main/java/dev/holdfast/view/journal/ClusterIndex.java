@@ -72,8 +72,7 @@ final class ClusterIndex {
         try {
             Thread.sleep(BETWEEN_LOOKS);
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 }

@@ -167,8 +167,7 @@ public abstract sealed class JournalSource implements AutoCloseable {
             } catch (ExecutionException failed) {
                 throw Failure.noAnswer("the brokers did not return the first offset of the journal: " + failed.getCause().getMessage());
             } catch (InterruptedException ending) {
-                Thread.currentThread().interrupt();
-                throw Failure.failed("interrupted");
+                throw Failure.interrupted();
             }
         }
 

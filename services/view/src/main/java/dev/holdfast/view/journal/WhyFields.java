@@ -29,7 +29,7 @@ public final class WhyFields {
                     .and("input", main.decision().cause().input().toString())
                     .and("profile", main.profile())
                     .and("tMs", main.needed())
-                    .and("evidence", main.decision().cause().evidence().stream().map(WhyFields::fields).toList());
+                    .and("evidence", main.decision().cause().evidence().stream().map(WhyFields::evidence).toList());
         }
         return fields.and("refused", explanation.refused().stream().map(WhyFields::fields).toList())
                 .and("chain", explanation.chain().stream().map(WhyFields::fields).toList())
@@ -37,7 +37,7 @@ public final class WhyFields {
                 .and("standing", explanation.standing());
     }
 
-    private static Fields fields(Evidence evidence) {
+    public static Fields evidence(Evidence evidence) {
         return Fields.of("witness", evidence.witness())
                 .and("incarnation", evidence.incarnation().toString())
                 .and("baseOffset", evidence.baseOffset())

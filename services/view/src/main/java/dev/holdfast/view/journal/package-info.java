@@ -1,2 +1,2 @@
-/** Opens a journal for reading, in a cluster or in an exported file. */
+/** Opens a journal for reading, in a cluster or in an exported file, and words what is found in it. */
 package dev.holdfast.view.journal;

@@ -2,8 +2,8 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.event.Cause;
 import dev.holdfast.core.event.Decision;
-import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.view.journal.WhyFields;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Screen;
@@ -79,14 +79,6 @@ public final class EventPrinter {
                 .and("rule", cause.rule().name())
                 .and("input", String.valueOf(cause.input()))
                 .and("logOffset", cause.logOffset())
-                .and("evidence", cause.evidence().stream().map(EventPrinter::fields).toList());
-    }
-
-    private static Fields fields(Evidence evidence) {
-        return Fields.of("witness", evidence.witness())
-                .and("incarnation", evidence.incarnation().toString())
-                .and("baseOffset", evidence.baseOffset())
-                .and("offset", evidence.offset())
-                .and("provenMs", evidence.proven());
+                .and("evidence", cause.evidence().stream().map(WhyFields::evidence).toList());
     }
 }

@@ -1,2 +1,2 @@
-/** Puts together the lines that show nodes, guests, replicas, settings and events, now or in the past. */
+/** Puts together what shows nodes, guests, replicas, settings, alerts and events, now or in the past. */
 package dev.holdfast.view.overview;

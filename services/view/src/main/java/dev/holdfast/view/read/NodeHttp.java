@@ -59,8 +59,7 @@ public final class NodeHttp implements AutoCloseable {
         } catch (IOException noAnswer) {
             return Optional.empty();
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

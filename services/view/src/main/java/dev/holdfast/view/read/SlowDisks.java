@@ -30,8 +30,7 @@ public final class SlowDisks {
                     .filter(disk -> disk.mayBeOf(config.clusterId()))
                     .toList();
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 }

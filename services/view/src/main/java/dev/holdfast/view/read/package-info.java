@@ -1,2 +1,2 @@
-/** Connects to a cluster, reads its state, heartbeats and events, and submits an operator's requests. */
+/** Connects to a cluster, and reads its state, heartbeats and events. */
 package dev.holdfast.view.read;

@@ -2,10 +2,10 @@ package dev.holdfast.view.receipt;
 
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
-import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.view.journal.WhyFields;
 import dev.holdfast.view.output.Fields;
 
 /** A receipt for programs. */
@@ -42,7 +42,7 @@ public final class ReceiptFields {
                 .and("proof", receipt.proof().says())
                 .and("silentSinceOffset", receipt.proof().silentSince() < 0 ? null : receipt.proof().silentSince())
                 .and("tMs", receipt.proof().needed())
-                .and("evidence", receipt.proof().evidence().stream().map(ReceiptFields::evidence).toList())
+                .and("evidence", receipt.proof().evidence().stream().map(WhyFields::evidence).toList())
                 .and("settingsVersion", receipt.settings().version())
                 .and("profile", receipt.settings().timing().profile())
                 .and("asked", asked(receipt.asked()))
@@ -75,14 +75,6 @@ public final class ReceiptFields {
                 .and("name", loss.name())
                 .and("owner", snapshot.owner())
                 .and("takenAt", loss.asOf());
-    }
-
-    private static Fields evidence(Evidence evidence) {
-        return Fields.of("witness", evidence.witness())
-                .and("incarnation", evidence.incarnation().toString())
-                .and("baseOffset", evidence.baseOffset())
-                .and("offset", evidence.offset())
-                .and("provenMs", evidence.proven());
     }
 
     private static Fields asked(Receipt.Asked asked) {

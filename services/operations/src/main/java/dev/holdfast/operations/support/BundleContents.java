@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a bundle holds and what it lacks. */
-public final class Contents {
+public final class BundleContents {
 
     public static final String FILE = "contents.txt";
 
@@ -17,7 +17,7 @@ public final class Contents {
     private final List<String> files = new ArrayList<>();
     private final List<Missing> missing = new ArrayList<>();
 
-    public Contents(Secrets secrets) {
+    public BundleContents(Secrets secrets) {
         this.secrets = secrets;
     }
 

@@ -18,20 +18,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** The zip file. It grows in a private folder beside its target and gets its name when it is complete. */
-public final class Bundle implements AutoCloseable {
+public final class SupportZip implements AutoCloseable {
 
     private static final String UNFINISHED = "bundle.zip";
 
     private final Path target;
     private final boolean replaces;
-    private final Contents contents;
+    private final BundleContents contents;
     private final Path work;
     private final FileChannel file;
     private final ZipOutputStream zip;
     private final Thread onSignal = new Thread(this::removeWork, "support-cleanup");
 
     /** @throws Failure if the target exists and may not be replaced, or its folder does not exist */
-    public Bundle(Path target, boolean replaces, Contents contents) throws IOException {
+    public SupportZip(Path target, boolean replaces, BundleContents contents) throws IOException {
         this.target = target.toAbsolutePath();
         this.replaces = replaces;
         this.contents = contents;
@@ -70,7 +70,7 @@ public final class Bundle implements AutoCloseable {
 
     /** Adds the table of contents and gives the file its name. Returns its size. */
     public long complete() throws IOException {
-        zip.putNextEntry(new ZipEntry(Contents.FILE));
+        zip.putNextEntry(new ZipEntry(BundleContents.FILE));
         zip.write(contents.text().getBytes(StandardCharsets.UTF_8));
         zip.finish();
         zip.flush();

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks the cluster several questions at once, under one deadline for all of them. */
-public final class Questions implements AutoCloseable {
+public final class TimedQuestions implements AutoCloseable {
 
     /** A question failed, or the deadline came first. The message says why. */
     public static final class Unanswered extends Exception {
@@ -33,7 +33,7 @@ public final class Questions implements AutoCloseable {
     private final Duration timeout;
     private final long begun = System.nanoTime();
 
-    public Questions(Duration timeout) {
+    public TimedQuestions(Duration timeout) {
         this.timeout = timeout;
     }
 
@@ -50,8 +50,7 @@ public final class Questions implements AutoCloseable {
         } catch (ExecutionException failed) {
             throw new Unanswered(Reason.of(failed.getCause()));
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

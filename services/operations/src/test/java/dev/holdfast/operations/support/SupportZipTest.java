@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BundleTest {
+class SupportZipTest {
 
-    private final Contents contents = new Contents(new Secrets());
+    private final BundleContents contents = new BundleContents(new Secrets());
 
     @TempDir
     private Path folder;
@@ -21,7 +21,7 @@ class BundleTest {
     void aBundleThatIsNotCompletedLeavesNothingAndKeepsTheOldFile() throws IOException {
         Path target = Files.writeString(folder.resolve("support.zip"), "older");
 
-        try (Bundle bundle = new Bundle(target, true, contents)) {
+        try (SupportZip bundle = new SupportZip(target, true, contents)) {
             bundle.add("status.txt", "status", new byte[100]);
             Files.writeString(bundle.scratch("journal.part"), "half");
         }
@@ -34,7 +34,7 @@ class BundleTest {
     void aFileThatAppearsMeanwhileIsNotReplaced() throws IOException {
         Path target = folder.resolve("support.zip");
 
-        try (Bundle bundle = new Bundle(target, false, contents)) {
+        try (SupportZip bundle = new SupportZip(target, false, contents)) {
             Files.writeString(target, "of another run");
             assertThatThrownBy(bundle::complete).isInstanceOf(Failure.class);
         }
@@ -46,9 +46,9 @@ class BundleTest {
     void onlyARegularFileIsEverReplaced() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("other"));
 
-        assertThatThrownBy(() -> new Bundle(link, true, contents)).hasMessageContaining("not a regular file");
-        assertThatThrownBy(() -> new Bundle(folder, true, contents)).hasMessageContaining("not a regular file");
-        assertThatThrownBy(() -> new Bundle(folder.resolve("no/x.zip"), true, contents))
+        assertThatThrownBy(() -> new SupportZip(link, true, contents)).hasMessageContaining("not a regular file");
+        assertThatThrownBy(() -> new SupportZip(folder, true, contents)).hasMessageContaining("not a regular file");
+        assertThatThrownBy(() -> new SupportZip(folder.resolve("no/x.zip"), true, contents))
                 .hasMessageContaining("does not exist");
     }
 }

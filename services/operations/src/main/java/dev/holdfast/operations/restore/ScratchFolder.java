@@ -7,12 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A new folder with mode 700 that is deleted when it is closed, and after Ctrl-C. */
-public final class Scratch implements AutoCloseable {
+public final class ScratchFolder implements AutoCloseable {
 
     private final Path folder;
     private final Thread atExit = new Thread(this::delete, "delete-scratch");
 
-    public Scratch(Path parent) throws IOException {
+    public ScratchFolder(Path parent) throws IOException {
         this.folder = Files.createTempDirectory(parent, ".holdfast-incomplete-");
         Runtime.getRuntime().addShutdownHook(atExit);
     }

@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** A file that gets its name only when it is whole. Only its owner can read it, whatever mode it had in the backup. */
-public final class OneFile {
+public final class RestoredFile {
 
     private final Path file;
     private final boolean overwrites;
@@ -24,7 +24,7 @@ public final class OneFile {
     }
 
     /** Refuses at once what it would refuse at the end. */
-    public OneFile(Path file, boolean overwrites) {
+    public RestoredFile(Path file, boolean overwrites) {
         this.file = file.toAbsolutePath();
         this.overwrites = overwrites;
         if (Files.exists(this.file, LinkOption.NOFOLLOW_LINKS)) {
@@ -42,7 +42,7 @@ public final class OneFile {
 
     /** A link in its place is replaced, not followed. Returns the size. */
     public long write(Writer writer) throws BackupException, IOException, InterruptedException {
-        try (Scratch scratch = new Scratch(file.getParent())) {
+        try (ScratchFolder scratch = new ScratchFolder(file.getParent())) {
             Path whole = scratch.folder().resolve("incomplete");
             writer.write(whole);
             Files.setPosixFilePermissions(whole, PosixFilePermissions.fromString("rw-------"));

@@ -18,10 +18,10 @@ import java.util.Map;
  * @param here the nodes on this machine, which have it now
  * @param elsewhere the other nodes
  */
-public record Installation(List<String> here, List<String> elsewhere) {
+public record SecretInstallation(List<String> here, List<String> elsewhere) {
 
     /** @throws Failure before anything is written, if the file or one that it names has a mistake */
-    public static Installation of(Path file, ClusterConfig config, ClusterFolder folder) {
+    public static SecretInstallation of(Path file, ClusterConfig config, ClusterFolder folder) {
         Map<String, ReceiversFile> targets = ReceiversFile.onThisMachine(config, folder);
         String text;
         try {
@@ -34,8 +34,8 @@ public record Installation(List<String> here, List<String> elsewhere) {
         return on(targets.keySet(), config);
     }
 
-    public static Installation on(Collection<String> here, ClusterConfig config) {
-        return new Installation(
+    public static SecretInstallation on(Collection<String> here, ClusterConfig config) {
+        return new SecretInstallation(
                 List.copyOf(here),
                 config.nodes().stream().filter(node -> !here.contains(node)).toList());
     }

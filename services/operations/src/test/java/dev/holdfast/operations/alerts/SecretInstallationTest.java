@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where 'alerts set' puts the file. */
-class InstallationTest {
+class SecretInstallationTest {
 
     private static final String ONE_HOST = "net: '127.98'";
     private static final String WEBHOOK = "webhook: {url: 'http://localhost/hook'}";
@@ -40,7 +40,7 @@ class InstallationTest {
     void aFolderThatWasCopiedToItsMachineDoesNotCount() throws IOException {
         write("b/run/hosts", "");
 
-        Installation done = install("addresses: {a: 127.88.0.1, b: 127.88.0.2, c: 127.88.0.3}", WEBHOOK);
+        SecretInstallation done = install("addresses: {a: 127.88.0.1, b: 127.88.0.2, c: 127.88.0.3}", WEBHOOK);
 
         assertThat(done.text()).startsWith("Installed alerts.yaml on b.").endsWith("run the same command on a, c.");
         assertThat(data.resolve("a/alerts.yaml")).doesNotExist();
@@ -56,11 +56,11 @@ class InstallationTest {
         assertThat(data.resolve("a/alerts.yaml")).doesNotExist();
     }
 
-    private Installation install(String reach, String receivers) throws IOException {
+    private SecretInstallation install(String reach, String receivers) throws IOException {
         Path cluster = write(
                 "cluster.yaml",
                 "name: clinic\nclusterId: AAAAAAAAAAAAAAAAAAAAAA\nnodes: [a, b, c]\nprofile: default\n" + reach);
-        return Installation.of(write("new.yaml", receivers), ConfigFile.readCluster(cluster), new ClusterFolder(data));
+        return SecretInstallation.of(write("new.yaml", receivers), ConfigFile.readCluster(cluster), new ClusterFolder(data));
     }
 
     private Path write(String name, String text) throws IOException {

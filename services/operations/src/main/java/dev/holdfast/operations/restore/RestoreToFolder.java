@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Restores a backup into a folder, as {@code data} and {@code guest.yaml}. Both get their names only when all is whole. */
-public final class ToFolder {
+public final class RestoreToFolder {
 
     /** Inside the folder, which may be a mount point. */
     private static final String INCOMPLETE = "INCOMPLETE-RESTORE";
@@ -28,7 +28,7 @@ public final class ToFolder {
 
     private final Path folder;
 
-    public ToFolder(Path folder) {
+    public RestoreToFolder(Path folder) {
         this.folder = folder.toAbsolutePath().normalize();
     }
 

@@ -1,0 +1,2 @@
+/** Sets the passwords of the brokers' users. */
+package dev.holdfast.operations.bringup;

@@ -1,0 +1,2 @@
+/** Drains a node, and moves it to another address. */
+package dev.holdfast.operations.node;

@@ -1,0 +1,2 @@
+/** Lists open troubles, and claims and releases them. */
+package dev.holdfast.operations.trouble;
