@@ -1,10 +1,9 @@
 package dev.holdfast.operations.imports;
 
+import dev.holdfast.spec.yaml.TypedText;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,23 +34,9 @@ public final class TextFile {
     }
 
     public static String decode(byte[] bytes) {
-        String text = new String(bytes, charsetOf(bytes));
+        Charset found = TypedText.charsetOf(bytes);
+        String text = new String(bytes, found.name().startsWith("UTF") ? found : declared(bytes));
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    }
-
-    private static Charset charsetOf(byte[] bytes) {
-        if (bytes.length >= 2 && (bytes[0] & 0xff) == 0xff && (bytes[1] & 0xff) == 0xfe) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if (bytes.length >= 2 && (bytes[0] & 0xff) == 0xfe && (bytes[1] & 0xff) == 0xff) {
-            return StandardCharsets.UTF_16BE;
-        }
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return StandardCharsets.UTF_8;
-        } catch (CharacterCodingException older) {
-            return declared(bytes);
-        }
     }
 
     /** What the first line of XML says, else the code page of Western Europe. */

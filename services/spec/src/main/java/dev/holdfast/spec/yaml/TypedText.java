@@ -23,7 +23,8 @@ public final class TypedText {
                 .replaceAll("[\\u2018\\u2019]", "'");
     }
 
-    private static Charset charsetOf(byte[] bytes) {
+    /** UTF-16 or UTF-8 if the bytes are that, else the code page of Western Europe. */
+    public static Charset charsetOf(byte[] bytes) {
         if (bytes.length >= 2 && (bytes[1] == 0 || bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe)) {
             return StandardCharsets.UTF_16LE;
         }
