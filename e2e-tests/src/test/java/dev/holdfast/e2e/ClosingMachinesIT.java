@@ -30,7 +30,7 @@ class ClosingMachinesIT {
         lab.close();
     }
 
-    /** Prints the guest's silence in the closing, and in a planned restart of all nodes. */
+    /** Prints the guest's silence in the closing. */
     @Test
     void itIsClosedFromANodeInOneRestart() {
         LabProcess silence = guest.measureSilence();
@@ -40,11 +40,11 @@ class ClosingMachinesIT {
         assertThat(guest.read()).isEqualTo(NEWEST);
         assertThat(lab.start("client", "holdfast guest stop web --data cluster").await(3)).contains("has access control now");
         assertThat(lab.run("c", "holdfast security enable -o json")).contains("\"wasOpen\":false");
-        restartAll();
         provePast();
     }
 
     @Test
+    @Tag("release")
     void itGoesOnFromAComputerThatIsNoNodeAfterOnlySomeNodesWereSwitched() {
         String enable = "holdfast security enable --data cluster";
         lab.run("b", "mkdir -p /var/lib/holdfast/cluster.yaml/obstacle");
@@ -59,6 +59,7 @@ class ClosingMachinesIT {
 
         assertThat(guest.read()).isEqualTo(NEWEST);
         lab.run("client", "holdfast status --data cluster");
+        restartAll();
         provePast();
     }
 

@@ -63,7 +63,6 @@ class ColdStartIT {
     }
 
     @Test
-    @Tag("release")
     void aGuestWhoseDataIsOnOneOfTwoAnswersWithoutTheThird() throws Exception {
         try (TestCluster cluster = TestCluster.withDatabase("two", Duration.ofSeconds(3))) {
             cluster.beginLoad();

@@ -5,22 +5,26 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.view.browser.Browser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docker-compose.yml as it lies at the top, by the commands that the README names. */
 @Tag("release")
 @NeedsDocker
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ComposeIT {
 
     private static final List<String> NODES = List.of("a", "b", "c");
@@ -29,51 +33,59 @@ class ComposeIT {
     private static final List<String> RESTARTED = List.of("quorum", "replication", "recovery", "broker");
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    private String subjects;
+
     @BeforeAll
-    static void needs() {
+    void start() {
         SharedMachines.end();
         List<String> missing = Compose.missing(Compose.OWN_IMAGES);
         assumeTrue(missing.isEmpty(), () -> "there is no image " + String.join(", ", missing)
                 + "; infra/docker/images builds them");
-    }
 
-    @Test
-    void itStartsAClusterWhoseGuestComesBackWhenItsMachineIsKilledThoughTheRegistryIsGone() throws Exception {
-        assertThat(Compose.compose("up", "-d", "--build").code()).isZero();
+        assertThat(Compose.compose("build").code()).isZero();
+        assertThat(Compose.compose("up", "-d").code()).isZero();
         NODES.forEach(node -> Compose.await(node + " is healthy", () -> health(node).equals("healthy")));
         Compose.await("the registry gave the ids", () -> Compose.cli("schemas", "register").text().contains("nothing new"));
-        String subjects = subjects();
+        subjects = subjects();
         assertThat(subjects).contains("cluster.events-value");
         assertThat(Compose.compose("kill", "registry").code()).isZero();
         assertThat(Compose.cli("guest", "add", "infra/examples/web-server.yaml").code()).isZero();
-        Compose.await("the guest answers", () -> runner() != null);
-        Compose.await("it is copied", () -> replicas() == NODES.size() - 1);
-        String owner = guest().path("node").asText();
-        itsServicesAreRestartedOneByOneAndTheGuestAnswersAllTheTime(owner);
+        awaitReplicated();
+    }
+
+    @Test
+    @Order(3)
+    void theGuestComesBackWhenItsMachineIsKilledThoughTheRegistryIsGone() {
+        String owner = runner();
+        assertThat(Compose.run("docker", "inspect", "-f", "{{.HostConfig.ReadonlyRootfs}}", "holdfast-" + owner).text().strip())
+                .isEqualTo("true");
 
         assertThat(Compose.run("docker", "kill", "holdfast-" + owner).code()).isZero();
 
         Compose.await("the guest answers elsewhere", () -> answersElsewhere(owner));
-        List<String> machine = new ArrayList<>(List.of("up", "-d", "--no-deps", owner));
-        ServiceName.OF_NODE.forEach(service -> machine.add(owner + "-" + service));
-        assertThat(Compose.compose(machine.toArray(String[]::new)).code()).isZero();
-        Compose.await(owner + " is healthy again", () -> health(owner).equals("healthy"));
         assertThat(Compose.cli("replay").text()).contains("0 mismatches");
         assertThat(Compose.cli("audit").code()).isZero();
-        assertThat(Compose.run("docker", "inspect", "-f", "{{.HostConfig.ReadonlyRootfs}}", "holdfast-" + owner).text().strip())
-                .isEqualTo("true");
+    }
 
-        assertThat(Compose.compose("up", "-d", "--no-deps", "registry", "prometheus").code()).isZero();
+    @Test
+    @Order(4)
+    @Tag("release")
+    void whatWasKilledComesBackAndPrometheusHasAllServices() {
+        // It may be dead already.
+        Compose.run("docker", "kill", "holdfast-a");
+
+        assertThat(Compose.compose("up", "-d").code()).isZero();
+        assertThat(Compose.compose("up", "-d", "--no-deps", "prometheus").code()).isZero();
+
+        NODES.forEach(node -> Compose.await(node + " is healthy again", () -> health(node).equals("healthy")));
         Compose.await("the registry knows what it was given", () -> subjects().equals(subjects));
         Compose.await("Prometheus has all services", () -> Compose.answer("127.0.0.1:9090", "/api/v1/query?query=sum(up)").contains("\"12\""));
     }
 
     @Test
+    @Order(1)
     void theOperatorLogsInToItsConsole(@TempDir Path folder) throws Exception {
         Browser.orSkip();
-        assertThat(Compose.compose("up", "-d", "--build").code()).isZero();
-        NODES.forEach(node -> Compose.await(node + " is healthy", () -> health(node).equals("healthy")));
-        Compose.await("all nodes have joined", () -> Compose.cli("status", "--short").code() == 0);
         String password = Compose.compose("exec", "-T", "console", "cat", "/data/security/operator.password").text().strip();
         try (Browser browser = Browser.start(folder)) {
             ConsolePage page = new ConsolePage(browser.newTab());
@@ -86,12 +98,16 @@ class ComposeIT {
         }
     }
 
-    @AfterEach
+    @AfterAll
     void nothingIsLeft() {
         Compose.compose("--profile", "full", "down", "--timeout", "0", "-v", "--remove-orphans");
     }
 
-    private void itsServicesAreRestartedOneByOneAndTheGuestAnswersAllTheTime(String owner) {
+    @Test
+    @Order(2)
+    @Tag("release")
+    void theServicesOfAMachineAreRestartedOneByOneAndItsGuestAnswersAllTheTime() {
+        String owner = runner();
         long epoch = guest().path("epoch").asLong();
         // While twenty JVMs start on one host, a guard may go unfed, and its node then rightly joins anew.
         List<String> earlier = endedIncarnations();
@@ -102,7 +118,7 @@ class ComposeIT {
                 assertThat(Compose.compose("restart", owner + "-" + service).code()).isZero();
                 Compose.await(owner + " is ready again", () -> NODES.stream().allMatch(this::isReady));
             }
-            Compose.await("it is copied again", () -> replicas() == NODES.size() - 1);
+            awaitReplicated();
             assertThat(visitor.failed()).as("requests that were not answered, of " + visitor.all()).isZero();
         }
         assertThat(guest().path("epoch").asLong()).as("it was never started anew").isEqualTo(epoch);
@@ -141,9 +157,11 @@ class ComposeIT {
         return runner != null && !runner.equals(than);
     }
 
-    private int replicas() {
-        JsonNode guest = guest();
-        return guest == null ? 0 : guest.path("replicas").size();
+    private void awaitReplicated() {
+        Compose.await("the guest answers and is copied", () -> {
+            JsonNode guest = guest();
+            return guest != null && guest.path("answering").asBoolean() && guest.path("replicas").size() == NODES.size() - 1;
+        });
     }
 
     private JsonNode guest() {

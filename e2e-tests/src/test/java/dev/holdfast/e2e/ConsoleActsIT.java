@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * neither fences it nor gives up its data, so no step races against a timeout.
  */
 @Order(22)
-@Tag("release")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleActsIT {

@@ -229,6 +229,7 @@ class ConsoleIT {
         answer("nightshift", "", "sent");
         assertThat(receivers.got("test", "")).hasSize(1);
         assertThat(page.tab().complaints()).isEmpty();
+        cluster.proveSafety();
     }
 
     @Test
@@ -254,6 +255,7 @@ class ConsoleIT {
 
     @Test
     @Order(5)
+    @Tag("release")
     void aLogThatStandsStillNeverLooksWellAndEachVoterSaysSo() throws Exception {
         assertThat(receivers.got("trouble", "cluster"))
                 .as("reports while there was a quorum")
@@ -293,6 +295,7 @@ class ConsoleIT {
 
     @Test
     @Order(6)
+    @Tag("release")
     void eightTabsShowAnErrorAsTextAndNoneShowsASecret() throws Exception {
         List<ConsolePage> tabs = new ArrayList<>(List.of(page));
         while (tabs.size() < 8) {
@@ -347,6 +350,7 @@ class ConsoleIT {
 
     @Test
     @Order(7)
+    @Tag("release")
     void aSiteIsNeverShownUnderTheNameOfAnother() throws Exception {
         try (TwoSites sites = new TwoSites(cluster, browser)) {
             sites.proveThatWestIsNotTakenForEast();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
  * Networks of the kernel's own that are cut or lose what goes one way, an orderly restart of whole machines, a disk without room.
- * FrozenAndCutIT, RollingUpgradeIT and LostMachineIT tell the same of processes.
+ * FrozenAndCutIT and FirstReleaseUpgradeIT cut and restart processes.
  */
 @Tag("release")
 @NeedsDocker
@@ -68,6 +68,7 @@ class ContainersIT {
     }
 
     @Test
+    @Tag("release")
     void aNodeThatIsHeardOfNoMoreButHearsAllIsFenced() {
         String owner = cluster.owner();
         machines.loseWhatItSends(owner, true);
@@ -79,6 +80,7 @@ class ContainersIT {
     }
 
     @Test
+    @Tag("release")
     void allNodesAreRestartedOneByOneUnderLoadAndNobodyIsFencedAndNothingIsLost() throws Exception {
         cluster.beginLoad();
         int recovered = cluster.events(GuestRecovered.class).size();

@@ -119,6 +119,9 @@ class FenceAgentIT {
     @Order(4)
     @Tag("release")
     void aPersonReadsTheLevelsAndSwitchesANodeOffAndOn() {
+        cluster.holdfast(
+                ExitCode.OK, "fence", "set", bmcs.file("1s", node -> node).toString());
+        cluster.holdfast(ExitCode.OK, "fence", "test", victim);
         assertThat(cluster.holdfast(ExitCode.OK, "fence", "check"))
                 .containsPattern(victim + " +bmc +fence_ipmilan +on");
         assertThat(cluster.holdfast(ExitCode.OK, "fence", "list")).contains("fence_ipmilan");

@@ -2,7 +2,6 @@ package dev.holdfast.e2e;
 
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,19 +29,9 @@ final class FirstRelease {
     }
 
     private static FirstRelease built(String commit) throws IOException, InterruptedException {
-        Path home = Path.of("target", "release-" + commit).toAbsolutePath();
-        if (!Files.exists(home.resolve("holdfast"))) {
-            Path whole = home.resolveSibling(home.getFileName() + ".new");
-            Command.run(ExitCode.OK, ROOT, List.of("sh", "-c", "rm -rf \"$1\" && mkdir -p \"$1\" && git archive -o \"$1.tar\" "
-                    + commit + " && tar -xf \"$1.tar\" -C \"$1\" && rm \"$1.tar\"", "sh", whole.toString()));
-            if ("offline=true".equals(System.getProperty("maven.mode"))) {
-                Files.createDirectories(whole.resolve(".mvn"));
-                Files.writeString(whole.resolve(".mvn/maven.config"), "-o\n");
-            }
-            Files.move(whole, home);
-        }
-        Command.run(ExitCode.OK, home, List.of("./holdfast", "--version"));
-        return new FirstRelease(home);
+        boolean offline = "offline=true".equals(System.getProperty("maven.mode"));
+        Command.run(ExitCode.OK, ROOT, List.of("env", "MAVEN_OFFLINE=" + offline, "infra/ci/old-release", commit));
+        return new FirstRelease(Path.of("target", "release-" + commit).toAbsolutePath());
     }
 
     /** Its command line; returns all that it wrote. */

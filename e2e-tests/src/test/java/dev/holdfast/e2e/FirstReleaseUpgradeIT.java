@@ -2,6 +2,8 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.event.ClusterEvent.RecordRefused;
+import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,15 +12,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A cluster of the first release, commit 0de7403, goes over to this one node by node, and its guest's data goes from each
- * release to the other: by orderly moves, and by copies when a node of this release loses its power.
+ * A running cluster of an older release goes over to this one node by node, and its guest's data goes from each release to the
+ * other. With the first release, commit 0de7403, also by copies when a node of this release loses its power.
  */
-@Tag("release")
+@Order(101)
+@Tag("long")
 class FirstReleaseUpgradeIT {
 
     private static final String GUEST = "files";
@@ -43,12 +47,60 @@ class FirstReleaseUpgradeIT {
     private final List<String> written = new ArrayList<>();
     private TestCluster cluster;
 
+    /** From commit bda7e458. */
     @Test
+    void theLastReleaseIsUpgradedUnderLoadAndNobodyIsFencedAndNoRowIsLost() throws Exception {
+        FirstRelease old = FirstRelease.second();
+        Path data = Files.createDirectories(Path.of("target", "e2e", "last-" + System.nanoTime()).toAbsolutePath()).resolve("data");
+        SharedMachines.end();
+        old.holdfast(ExitCode.OK, data, "up", "--profile", "fast");
+        try (TestCluster all = TestCluster.withDatabaseOn(data, "upgrade", Duration.ofSeconds(3))) {
+            cluster = all;
+            String first = cluster.owner();
+            List<String> others = cluster.machines().config().nodes().stream().filter(node -> !node.equals(first)).toList();
+            cluster.beginLoad();
+
+            restartBesideTheGuest(others.getFirst());
+            cluster.moveTo(others.getFirst());
+            cluster.moveTo(others.getLast());
+            restartBesideTheGuest(first);
+            assertThat(old.holdfast(ExitCode.OK, data, "status")).contains("3 of 3 voters live");
+            // The last node hands its guest over when it is stopped.
+            restart(others.getLast());
+
+            assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
+            cluster.moveTo(others.getLast());
+            LoadReport report = cluster.load().check(SOON);
+            assertThat(report.rowsLost()).as("rows lost").isZero();
+            assertThat(report.rowsCorrupt()).as("corrupt rows").isZero();
+            assertThat(cluster.events(RecordRefused.class)).as("records that a node could not read").isEmpty();
+            cluster.proveNobodyFencedBut();
+            cluster.proveSafety();
+            cluster.upgraded();
+        }
+    }
+
+    private void restartBesideTheGuest(String node) {
+        long epoch = cluster.epoch();
+        restart(node);
+        assertThat(cluster.epoch()).as("the run of a guest that was elsewhere").isEqualTo(epoch);
+    }
+
+    /** As docs/upgrades.md says: it comes back with this release. */
+    private void restart(String node) {
+        cluster.holdfast(ExitCode.OK, "node", "stop", node);
+        cluster.start(node);
+        cluster.awaitCalm();
+    }
+
+    @Test
+    @Tag("release")
     void dataGoesFromEachReleaseToTheOtherOnDirectories() throws Exception {
         goOver(false);
     }
 
     @Nested
+    @Tag("release")
     class OnZfs {
 
         @RegisterExtension

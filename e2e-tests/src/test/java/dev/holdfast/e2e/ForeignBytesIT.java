@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Bytes that are none of ours, on every topic, under load: they are put aside and change nothing else. The last class on its
- * nodes, because an audit of their journal finds these bytes ever after.
+ * Bytes that are none of ours, on every topic, under load: they are put aside and change nothing else. Only LostMachineIT follows
+ * on its nodes, because these bytes stay on their log.
  */
 @Order(98)
 @Tag("long")
@@ -64,7 +64,6 @@ class ForeignBytesIT {
             cluster.proveNobodyFencedBut();
             aNodeThatReadsThatItIsFencedEndsItsGuestsAndJoinsAnew(cluster, owner);
             cluster.proveSafety();
-            cluster.keepFromOthers();
         }
     }
 

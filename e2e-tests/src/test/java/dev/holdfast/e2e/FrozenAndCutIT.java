@@ -21,8 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** A node that lives but does not take part: its guests die by its guard before they are started elsewhere. */
-@Order(20)
+/**
+ * A node that lives but does not take part: its guests die by its guard before they are started elsewhere. ProvenPastIT looks
+ * into these fencings later.
+ */
+@Order(65)
 @Tag("long")
 @TestInstance(Lifecycle.PER_CLASS)
 class FrozenAndCutIT {
@@ -64,7 +67,9 @@ class FrozenAndCutIT {
         settled(before);
     }
 
+    /** ContainersIT does so with the kernel's networks. */
     @Test
+    @Tag("release")
     void aNodeCutOffFromTheOthersLosesItsGuestAndIsTakenBackWhenTheLinkHeals() {
         String owner = cluster.owner();
         long before = cluster.epoch();
@@ -152,6 +157,7 @@ class FrozenAndCutIT {
     }
 
     @Test
+    @Tag("release")
     void theProcessOfTheLinksIsStartedAgainWhenItDies() throws Exception {
         Path pid = cluster.processes().folder().links().resolve("links.pid");
         ProcessIdentity links = ProcessIdentity.parse(Files.readString(pid));

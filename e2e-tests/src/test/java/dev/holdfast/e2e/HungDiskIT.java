@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each node has a disk for its log, one for its volumes and one for the rest. They stop answering where it hurts most. */
 @Order(100)
-@Tag("release")
+@Tag("long")
 @TestInstance(Lifecycle.PER_CLASS)
 class HungDiskIT {
 
@@ -77,6 +77,7 @@ class HungDiskIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c"})
+    @Tag("release")
     void noDiskOfTheNodeThatLeadsAndRunsTheGuestCostsMoreThanAFailover(String node) throws Exception {
         NodeFolder its = folder(node);
         for (List<Path> folders : List.of(List.of(its.kafka()), List.of(its.volumes()), List.of(its.kafka(), its.volumes(), its.root()))) {

@@ -12,12 +12,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Machines in the formats of others are imported as docs/import.md says, and boot. */
-@Tag("release")
+@Order(102)
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImportedMachineIT {
 
     private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
@@ -92,28 +98,43 @@ class ImportedMachineIT {
             </Envelope>
             """;
 
+    private String image;
     private Path folder;
+    private Path qcow2;
     private TestCluster cluster;
 
-    @Test
-    void machinesFromQemuVmwareProxmoxAndLibvirtBoot() throws Exception {
+    @BeforeAll
+    void start() throws Exception {
         Optional<String> missing = DemoGuest.ofKind("vm").orElseThrow().missing();
         Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse("") + "; infra/ci/prepare installs it");
-        List<String> made = Command.run(ExitCode.OK, TOP, List.of("infra/ci/vm-image")).lines().toList();
-        try (TestCluster all = TestCluster.withDatabase("imports", Duration.ofHours(1))) {
-            cluster = all;
-            cluster.keepFromOthers();
-            folder = Files.createDirectories(cluster.folder().resolve("foreign"));
-            Path qcow2 = convert(made.getLast(), "qcow2", "from-qcow2.qcow2");
-            boots("from-qcow2", qcow2);
-            boots("from-vmdk", convert(made.getLast(), "vmdk", "from-vmdk.vmdk"));
-            boots("from-ova", archive(convert(made.getLast(), "vmdk", "from-ova-disk1.vmdk", "-o", "subformat=streamOptimized")));
-            boots("from-proxmox", Files.writeString(folder.resolve("100.conf"), PROXMOX), "--disk", "virtio0=" + qcow2);
-            boots("from-libvirt", Files.writeString(folder.resolve("shop.xml"), LIBVIRT.replace("DISK", qcow2.toString())));
+        image = Command.run(ExitCode.OK, TOP, List.of("infra/ci/vm-image")).lines().toList().getLast();
+        cluster = TestCluster.withoutGuests("imports");
+        folder = Files.createDirectories(cluster.folder().resolve("foreign"));
+        qcow2 = convert("qcow2", "from-qcow2.qcow2");
+    }
+
+    @AfterAll
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
         }
     }
 
-    private Path convert(String image, String format, String name, String... options) throws Exception {
+    @Test
+    void machinesFromVmwareAndProxmoxBoot() throws Exception {
+        boots("from-ova", archive(convert("vmdk", "from-ova-disk1.vmdk", "-o", "subformat=streamOptimized")));
+        boots("from-proxmox", Files.writeString(folder.resolve("100.conf"), PROXMOX), "--disk", "virtio0=" + qcow2);
+    }
+
+    @Test
+    @Tag("release")
+    void bareDisksAndAMachineFromLibvirtBoot() throws Exception {
+        boots("from-qcow2", qcow2);
+        boots("from-vmdk", convert("vmdk", "from-vmdk.vmdk"));
+        boots("from-libvirt", Files.writeString(folder.resolve("shop.xml"), LIBVIRT.replace("DISK", qcow2.toString())));
+    }
+
+    private Path convert(String format, String name, String... options) throws Exception {
         Path into = folder.resolve(name);
         List<String> command = new ArrayList<>(List.of("qemu-img", "convert", "-f", "raw", "-O", format));
         command.addAll(List.of(options));

@@ -18,12 +18,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The machine that runs the database is lost with its disk: another one takes its place, and owns it in the end. That one has
- * little room.
- */
-@Order(95)
-@Tag("release")
+/** The machine that runs the database is lost with its disk: another one takes its place, and owns it in the end. */
+@Order(99)
+@Tag("long")
 class LostMachineIT {
 
     private static final Duration VOTER = Duration.ofSeconds(90);
@@ -40,7 +37,6 @@ class LostMachineIT {
 
             cluster.holdfast(ExitCode.OK, "node", "replace", lost, "--why", "burnt");
             assertThat(cluster.guest().orElseThrow().replicas()).doesNotContainKey(lost);
-            Optional<SmallDisk> disk = smallDisk(cluster, lost);
             cluster.start(lost);
             cluster.awaitLive(lost);
             assertThat(cluster.state().orElseThrow().node(lost).incarnation()).isEqualTo(new Incarnation(1_000, 1));
@@ -53,32 +49,12 @@ class LostMachineIT {
                     () -> cluster.runner().filter(lost::equals).isPresent());
             cluster.awaitReplicated();
 
-            if (disk.isPresent()) {
-                aBrokerWithoutRoomEndsWithItsNodeAndBothComeBackWhenThereIsSome(cluster, lost, disk.orElseThrow());
-            }
             cluster.kill(lost);
             cluster.awaitAnsweringElsewhere(lost);
             cluster.awaitLiveness(lost, Liveness.FENCED);
-            if (disk.isPresent()) {
-                disk.orElseThrow().remove();
-            }
             theLostOneComesBack(cluster, lost);
             cluster.proveSafety();
         }
-    }
-
-    private static Optional<SmallDisk> smallDisk(TestCluster cluster, String node) throws IOException {
-        return SmallDisk.isPossible()
-                ? Optional.of(SmallDisk.below(cluster.processes().folder().node(node).kafka()))
-                : Optional.empty();
-    }
-
-    private static void aBrokerWithoutRoomEndsWithItsNodeAndBothComeBackWhenThereIsSome(
-            TestCluster cluster, String node, SmallDisk disk) throws IOException {
-        disk.fill();
-        cluster.awaitAnsweringElsewhere(node);
-        disk.empty();
-        cluster.awaitLive(node);
     }
 
     private static void theLostOneComesBack(TestCluster cluster, String lost) throws IOException {

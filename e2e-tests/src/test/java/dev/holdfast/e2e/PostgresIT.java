@@ -5,9 +5,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A PostgreSQL as it is installed, under load, on the node that holds every special role at once, whose plug is pulled: each row
- * acknowledged before the newest copy is there.
+ * acknowledged before the newest copy is there. ZfsPullIT does so on ZFS.
  */
-@Tag("long")
+@Tag("release")
 class PostgresIT {
 
     @Test

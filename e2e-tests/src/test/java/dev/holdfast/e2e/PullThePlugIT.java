@@ -45,7 +45,7 @@ class PullThePlugIT {
     }
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void theDatabaseComesBackElsewhereWhenItsNodeFallsSilent() throws Exception {
         pullTheOwner(true);
     }

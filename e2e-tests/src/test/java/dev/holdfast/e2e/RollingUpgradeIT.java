@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  * beats, reports, state and journal; the decision maker goes there and back before all nodes have it.
  */
 @Order(99)
-@Tag("long")
+@Tag("release")
 class RollingUpgradeIT {
 
     private static final SchemaCatalogue CATALOGUE = SchemaCatalogue.load();

@@ -74,12 +74,17 @@ class SchemaRegistryIT {
             foreigner.declaresAGuestAndAsksForThings();
             foreigner.readsEveryTopicAsWeDo();
             foreigner.decodesDecisionsWithNothingButTheRegistry(registry.url());
+            Map<String, Integer> given = currentIds(lookUp(registry));
+            proveIds(cluster, given);
+            proveNodesShow(cluster.processes().config(), given);
             cluster.proveSafety();
         }
     }
 
+    /** ComposeIT also fails over without its registry. */
     @Test
     @Order(2)
+    @Tag("release")
     void everyRecordCarriesTheRegistrysIdAndTheLossOfTheRegistryChangesNothing() throws Exception {
         try (TestCluster cluster = TestCluster.withRegistry("registry", Duration.ofSeconds(3), registry.url())) {
             cluster.keepFromOthers();

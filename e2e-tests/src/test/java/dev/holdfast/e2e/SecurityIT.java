@@ -242,6 +242,7 @@ class SecurityIT {
 
     @Test
     @Order(5)
+    @Tag("release")
     void certificatesAreReplacedWhileEverythingGoesOn() throws Exception {
         int lapses = cluster.events(NodeLapsed.class).size();
         BigInteger before = serial("a", ServiceName.HEARTBEAT);
@@ -268,6 +269,7 @@ class SecurityIT {
     /** StalledClusterIT does so on a busy machine. */
     @Test
     @Order(6)
+    @Tag("release")
     void allHandshakesAtOnceCostNoLease() {
         cluster.awaitCalm();
         long epoch = cluster.epoch();
@@ -292,6 +294,7 @@ class SecurityIT {
 
     @Test
     @Order(7)
+    @Tag("release")
     void aPasswordChangesWithoutARestart() throws Exception {
         Path before = Files.copy(secrets.passwordOf("auditor"), elsewhere.resolve("before"));
         Credentials old = new Credentials.NameAndPassword("auditor", before, secrets.authority());
@@ -378,7 +381,9 @@ class SecurityIT {
 
     @Test
     @Order(11)
+    @Tag("release")
     void theAuthorityIsReplacedWithoutItsKeyWhileTheClusterRuns() throws Exception {
+        int fencings = cluster.events(NodeFenced.class).size();
         Credentials old = certificateOf("auditor");
         Files.delete(secrets.folder().resolve("authority.key"));
         changeAccess("authority", "renew");
@@ -393,7 +398,7 @@ class SecurityIT {
         cluster.awaitAnswering();
         cluster.await("copies travel under the new one", CHECK,
                 () -> cluster.holdfast("replicate", "now", cluster.database()).code() == ExitCode.OK);
-        cluster.proveNobodyFencedBut(replaced);
+        assertThat(cluster.events(NodeFenced.class)).hasSize(fencings);
     }
 
     @Test

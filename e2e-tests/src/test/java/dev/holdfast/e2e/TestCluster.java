@@ -137,6 +137,11 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** As {@link #withDatabase(String, Duration)}, on nodes that an older release has started. */
+    static TestCluster withDatabaseOn(Path data, String name, Duration interval) {
+        return withDatabase(onData(data, name), interval, RestartPolicy.DEFAULT);
+    }
+
     /** As {@link #withDatabase(String, Duration)}, with access control. */
     static TestCluster secured(String name, Duration interval) {
         return withDatabase(name, interval, RestartPolicy.DEFAULT, Blueprint.of(3, "default").secured(true));
@@ -269,6 +274,11 @@ final class TestCluster implements AutoCloseable {
     /** No other test class gets these nodes: what is done to them cannot be undone. */
     void keepFromOthers() {
         isForOthers = false;
+    }
+
+    /** The nodes of an older release all run this one now, so the next test class gets them. */
+    void upgraded() {
+        isForOthers = true;
     }
 
     // ---- what is done to it

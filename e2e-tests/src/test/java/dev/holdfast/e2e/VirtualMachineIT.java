@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A small virtual machine under load on a real cluster: moved in order, without its node, without its guard. */
+@Order(103)
 @Tag("long")
 class VirtualMachineIT {
 

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The database on real ZFS pools: the node with every special role falls silent, loses power and comes back. The demo
+ * A PostgreSQL on real ZFS pools: the node with every special role falls silent, loses power and comes back. The demo
  * itself fails if a row that was lost is not in what the returned node kept; here it must have kept something, and have
  * come back by an increment. DatabaseOnPoolsIT tells the same of a file.
  */
-@Tag("release")
+@Tag("long")
 class ZfsPullIT {
 
     @BeforeAll
@@ -23,7 +23,8 @@ class ZfsPullIT {
 
     @Test
     void theLostRowsAreInTheBranchOfTheNodeThatComesBackAndCopiesGoTheOtherWay() throws Exception {
-        String line = DemoRun.passing("zfs", "--storage", "zfs", "--interval", "2s", "--pull", "worst", "--how", "silence");
+        String line = DemoRun.passing(
+                "zfs", "--guest", "postgres", "--storage", "zfs", "--interval", "2s", "--pull", "worst", "--how", "silence");
 
         assertThat(line).contains("\"storage\":\"zfs\"");
         assertThat(number("rowsLost", line)).isPositive();
