@@ -4,10 +4,9 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.JournalPast;
-import dev.holdfast.console.history.ProofRoutes;
+import dev.holdfast.console.history.ProofController;
 import dev.holdfast.console.http.Endpoint;
 import dev.holdfast.console.http.Link;
-import dev.holdfast.console.http.Route;
 import dev.holdfast.console.http.Server;
 import dev.holdfast.console.http.ServerCertificate;
 import dev.holdfast.console.http.StateFolder;
@@ -16,11 +15,9 @@ import dev.holdfast.console.login.Accounts;
 import dev.holdfast.console.login.Attempts;
 import dev.holdfast.console.login.ClusterAccounts;
 import dev.holdfast.console.login.LeastRights;
-import dev.holdfast.console.login.LoginGate;
 import dev.holdfast.console.login.LoginMethod;
 import dev.holdfast.console.login.OnePassword;
 import dev.holdfast.console.login.Sessions;
-import dev.holdfast.console.page.Pages;
 import dev.holdfast.console.sites.Sites;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
@@ -30,12 +27,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,8 +50,8 @@ public final class Console implements AutoCloseable {
     private static final Duration LOOK_AT_SESSIONS_EVERY = Duration.ofSeconds(2);
 
     private final Options options;
-    private final Server server;
     private final Deque<Runnable> closing = new ArrayDeque<>();
+    private Server server;
     private LoginMethod way;
     private Optional<OnePassword> onePassword = Optional.empty();
 
@@ -65,7 +60,6 @@ public final class Console implements AutoCloseable {
 
     private Console(Options options) {
         this.options = options;
-        this.server = Server.bind(options.endpoint(), options.certificate());
     }
 
     /**
@@ -88,16 +82,8 @@ public final class Console implements AutoCloseable {
             console.closing.push(live::close);
             JournalPast past = JournalPast.open(first, reading, live);
             console.closing.push(past::close);
-            ProofRoutes proofs = ProofRoutes.open(first, reading, past, live);
-            Acts acts = new Acts(first, live);
-            Pages pages = new Pages(first, live, past, acts);
-            console.serve(
-                    first.name(),
-                    first.clusterId(),
-                    accounts,
-                    Stream.of(pages.routes(), past.routes(), proofs.routes(), acts.routes())
-                            .flatMap(List::stream)
-                            .toList());
+            ProofController.Ledgers ledgers = ProofController.Ledgers.of(reading, past);
+            console.serve(first.clusterId(), accounts, first, live, past, ledgers, new Acts());
         });
     }
 
@@ -106,7 +92,7 @@ public final class Console implements AutoCloseable {
         return start(options, console -> {
             Sites sites = Sites.open(sitesYaml);
             console.closing.push(sites::close);
-            console.serve("", "sites", console.everybody(Optional.empty()), sites.routes());
+            console.serve("sites", console.everybody(Optional.empty()), sites);
         });
     }
 
@@ -149,12 +135,17 @@ public final class Console implements AutoCloseable {
         return onePassword.get();
     }
 
-    /** @param id of what is served; a session is valid for nothing else */
-    private void serve(String name, String id, Accounts accounts, List<Route> routes) {
+    /**
+     * @param id of what is served; a session is valid for nothing else
+     * @param shown the beans of the controllers
+     */
+    private void serve(String id, Accounts accounts, Object... shown) {
+        server = Server.bind(options.endpoint(), options.certificate(), shown);
+        closing.push(server::close);
         InstantSource clock = InstantSource.system();
         String label = way.name().toLowerCase(Locale.ROOT) + "-" + server.port() + "-" + id;
         Sessions sessions = new Sessions(accounts, clock, options.state(), label);
-        server.serve(name, routes, new LoginGate(name, way, sessions, new Attempts(clock, Thread::sleep), routes));
+        server.serve(way, sessions, new Attempts(clock, Thread::sleep));
         closing.push(Thread.ofVirtual().name("sessions").start(() -> keepProving(sessions))::interrupt);
     }
 
@@ -191,7 +182,6 @@ public final class Console implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        server.close();
         while (!closing.isEmpty()) {
             closing.pop().run();
         }

@@ -4,7 +4,6 @@ import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.cluster.names.NodeNames;
 import dev.holdfast.console.Console;
 import dev.holdfast.console.http.Endpoint;
 import dev.holdfast.console.http.SelfSigned;
@@ -89,8 +88,6 @@ public final class ConsoleCommand extends Verb implements TopCommand {
         if (selfSigned && certificate != null) {
             throw Failure.badInput("--self-signed and --certificate exclude each other. Give one");
         }
-        // The JDK's HTTPS server looks up the name of each client, and the name server may be a guest that is down.
-        NodeNames.withoutReverseLookups();
         Endpoint endpoint = Endpoint.of(listen, names);
         Optional<ClusterConfig> cluster = sites == null ? Optional.of(config()) : Optional.empty();
         Console.Options options = options(endpoint);

@@ -23,13 +23,6 @@ public final class NodeNames extends InetAddressResolverProvider {
 
     private static final Map<String, String> ADDRESSES = new ConcurrentHashMap<>();
 
-    private static volatile boolean looksUpAddresses = true;
-
-    /** From now on this process asks no name server for the name of an address, and so never waits for one. */
-    public static void withoutReverseLookups() {
-        looksUpAddresses = false;
-    }
-
     /** From now on the names of that cluster's nodes mean that cluster's addresses, in this process. */
     public static void use(ClusterConfig cluster) {
         cluster.nodes().forEach(node -> ADDRESSES.put(cluster.hostOf(node), cluster.addressOf(node)));
@@ -66,9 +59,6 @@ public final class NodeNames extends InetAddressResolverProvider {
 
             @Override
             public String lookupByAddress(byte[] address) throws UnknownHostException {
-                if (!looksUpAddresses) {
-                    throw new UnknownHostException("reverse lookups are off");
-                }
                 return builtin.lookupByAddress(address);
             }
         };

@@ -1,10 +1,7 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.console.http.Route;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
-import dev.holdfast.console.live.Readings;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.OperatorCommand;
@@ -20,19 +17,15 @@ public final class Acts {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Names names = new Names();
-    private final ActRoutes routes;
+    private final Outbox outbox;
 
-    public Acts(ClusterConfig cluster, Readings readings) {
-        this(
-                cluster,
-                readings,
-                new Outbox(
-                        Acts::send,
-                        task -> Thread.ofPlatform().daemon().name("act").start(task)));
+    public Acts() {
+        this(new Outbox(
+                Acts::send, task -> Thread.ofPlatform().daemon().name("act").start(task)));
     }
 
-    Acts(ClusterConfig cluster, Readings readings, Outbox outbox) {
-        this.routes = new ActRoutes(cluster, readings, outbox, names);
+    Acts(Outbox outbox) {
+        this.outbox = outbox;
     }
 
     private static Operator.Answer send(Visitor visitor, OperatorCommand command) {
@@ -42,9 +35,12 @@ public final class Acts {
         }
     }
 
-    /** {@code /act} and {@code /act/answer}. */
-    public List<Route> routes() {
-        return routes.all();
+    Outbox outbox() {
+        return outbox;
+    }
+
+    Names names() {
+        return names;
     }
 
     public List<Button> forGuest(Reading reading, Visitor visitor, String guest) {

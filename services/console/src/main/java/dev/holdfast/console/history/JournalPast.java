@@ -7,7 +7,6 @@ import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.console.history.Aside.Known;
 import dev.holdfast.console.history.Follower.Followed;
 import dev.holdfast.console.history.OutageList.Row;
-import dev.holdfast.console.http.Route;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.page.Times;
@@ -80,9 +79,8 @@ public final class JournalPast implements Past, AutoCloseable {
                 new FoldQueue());
     }
 
-    /** {@code /why}, {@code /outages}, {@code /receipt} and {@code /timeline}. */
-    public List<Route> routes() {
-        return new HistoryRoutes(cluster, this).routes();
+    String cluster() {
+        return cluster;
     }
 
     /** Waits for its turn with other long readings. */

@@ -1,9 +1,7 @@
 package dev.holdfast.console.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
-import java.io.IOException;
-import java.net.URLDecoder;
+import io.micronaut.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HashMap;
@@ -18,61 +16,56 @@ import java.util.stream.Stream;
 /** A request as the browser sent it, before anybody knows who asks. */
 public final class Call {
 
+    /** Its name among the attributes of Micronaut's request, and so as a parameter of a controller. */
+    public static final String ATTRIBUTE = "call";
+
     static final int MOST_BODY_BYTES = 64 * 1024;
 
+    private static final int MOST_PARAMETERS = 1024;
     private static final Pattern PORT = Pattern.compile(":\\d{1,5}$");
 
-    private final HttpExchange exchange;
-    private final Map<String, String> parameters;
+    private final HttpRequest<?> http;
+    private final Map<String, String> parameters = new HashMap<>();
 
-    private Call(HttpExchange exchange, Map<String, String> parameters) {
-        this.exchange = exchange;
-        this.parameters = parameters;
+    private Call(HttpRequest<?> http) {
+        this.http = http;
     }
 
-    /** @throws Refusal if the body is too large, or the parameters cannot be decoded */
-    static Call read(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
-        if (body.length > MOST_BODY_BYTES) {
-            throw new Refusal(413, "The form is larger than " + MOST_BODY_BYTES / 1024 + " KiB. Shorten your text.");
-        }
-        String encoded = exchange.getRequestMethod().equals("POST")
-                ? new String(body, StandardCharsets.UTF_8)
-                : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
-        Map<String, String> parameters = new HashMap<>();
-        for (String pair : encoded.split("&")) {
-            String[] parts = pair.split("=", 2);
-            if (!pair.isEmpty()) {
-                parameters.putIfAbsent(decoded(parts[0]), parts.length == 2 ? decoded(parts[1]) : "");
-            }
-        }
-        return new Call(exchange, parameters);
-    }
-
-    private static String decoded(String text) {
+    /** @throws Refusal if the parameters cannot be decoded */
+    static Call read(HttpRequest<?> http, String body) {
+        Call call = new Call(http);
+        String encoded = call.isPost() ? body : Objects.requireNonNullElse(http.getUri().getRawQuery(), "");
         try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+            new QueryStringDecoder(encoded, StandardCharsets.UTF_8, false, MOST_PARAMETERS, true)
+                    .parameters()
+                    .forEach((name, values) -> call.parameters.put(name, values.getFirst()));
         } catch (IllegalArgumentException broken) {
             throw new Refusal(400, "The request has a % that is not followed by two hexadecimal digits.");
         }
+        return call;
     }
 
     public boolean isPost() {
-        return exchange.getRequestMethod().equals("POST");
+        return http.getMethodName().equals("POST");
+    }
+
+    /** Styles, scripts and icons are the same for every cluster, and need no login. */
+    public boolean isForFile() {
+        return path().startsWith("/assets/") || path().startsWith("/webjars/") || path().equals("/favicon.ico");
     }
 
     /** Decoded, without the query. */
     public String path() {
-        return exchange.getRequestURI().getPath();
+        return http.getUri().getPath();
     }
 
     /** Path and query as they were sent. */
     public String target() {
-        String query = exchange.getRequestURI().getRawQuery();
-        return exchange.getRequestURI().getRawPath() + (query == null ? "" : "?" + query);
+        String query = http.getUri().getRawQuery();
+        return http.getUri().getRawPath() + (query == null ? "" : "?" + query);
     }
 
-    Map<String, String> parameters() {
+    public Map<String, String> parameters() {
         return parameters;
     }
 
@@ -83,17 +76,18 @@ public final class Call {
 
     /** Empty if it is missing. */
     public String header(String name) {
-        return Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst(name), "");
+        return Objects.requireNonNullElse(http.getHeaders().get(name), "");
     }
 
     /** The IP address of the browser, or of whatever forwards for it. */
     public String client() {
-        return exchange.getRemoteAddress().getAddress().getHostAddress();
+        return http.getRemoteAddress().getAddress().getHostAddress();
     }
 
     /** Whether a person will see the answer as a whole page: no stream, and no fragment that a script asks for. */
     public boolean wantsPage() {
-        return header("HX-Request").isEmpty()
+        return !isPost()
+                && header("HX-Request").isEmpty()
                 && !header("Accept").contains("text/event-stream")
                 && !path().equals("/stream")
                 && List.of("", "navigate").contains(header("Sec-Fetch-Mode"));
@@ -110,7 +104,7 @@ public final class Call {
     /** The value of one of this console's cookies. */
     public Optional<String> cookie(String name) {
         String start = cookieName(name) + "=";
-        return exchange.getRequestHeaders().getOrDefault("Cookie", List.of()).stream()
+        return http.getHeaders().getAll("Cookie").stream()
                 .flatMap(line -> Stream.of(line.split(";")))
                 .map(String::strip)
                 .filter(cookie -> cookie.startsWith(start))
@@ -121,13 +115,13 @@ public final class Call {
     /** A value for {@code Set-Cookie}. With no seconds left it removes the cookie. */
     public String setCookie(String name, String value, long seconds) {
         return cookieName(name) + "=" + value + "; Path=/; Max-Age=" + seconds + "; HttpOnly; SameSite=Strict"
-                + (exchange instanceof HttpsExchange ? "; Secure" : "");
+                + (http.isSecure() ? "; Secure" : "");
     }
 
     /** Browsers share cookies among the ports of a host. Behind a tunnel only the browser's port is unique. */
     private String cookieName(String name) {
         Matcher port = PORT.matcher(header("Host"));
-        return (exchange instanceof HttpsExchange ? "__Host-" : "") + "holdfast-" + name
+        return (http.isSecure() ? "__Host-" : "") + "holdfast-" + name
                 + (port.find() ? port.group().replace(':', '-') : "");
     }
 }

@@ -11,6 +11,9 @@ import java.util.Optional;
  */
 public record Request(String path, Map<String, String> parameters, Visitor visitor) {
 
+    /** Its name among the attributes of Micronaut's request, and so as a parameter of a controller. */
+    public static final String ATTRIBUTE = "request";
+
     public Request {
         parameters = Map.copyOf(parameters);
     }

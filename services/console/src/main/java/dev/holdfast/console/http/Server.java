@@ -1,112 +1,125 @@
 package dev.holdfast.console.http;
 
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.view.Failure;
-import java.io.IOException;
+import io.micronaut.context.ApplicationContext;
+import io.micronaut.http.server.exceptions.ServerStartupException;
+import io.micronaut.http.server.netty.NettyEmbeddedServer;
+import io.micronaut.inject.BeanDefinitionReference;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.stream.Stream;
 
-/** The listening socket. Each request has a virtual thread, so a browser that stalls holds up nobody else. */
+/** The console's Micronaut context, and its listening socket. */
 public final class Server implements AutoCloseable {
 
-    /** The JDK reads these once, when the first server of the process is made. Times are seconds. */
-    private static final Map<String, String> LIMITS = Map.of(
-            "jdk.httpserver.maxConnections", "500",
-            "sun.net.httpserver.maxReqTime", "20",
-            "sun.net.httpserver.maxReqHeaderSize", "32768",
-            "sun.net.httpserver.nodelay", "true");
-
+    private static final Duration REQUEST_WITHIN = Duration.ofSeconds(20);
     private static final Duration WRITE_WITHIN = Duration.ofSeconds(30);
-    private static final int BACKLOG = 128;
 
-    private final Endpoint endpoint;
-    private final HttpServer http;
-    private final Duration writeWithin;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final ScheduledThreadPoolExecutor timer =
-            new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().factory());
-    private boolean isStarted;
+    /** Below {@code micronaut}. They are in no file, since a node would read it too. */
+    private static final Map<String, Object> SETTINGS = Map.ofEntries(
+            Map.entry("server.max-request-size", Call.MOST_BODY_BYTES),
+            Map.entry("server.netty.max-initial-line-length", 32_768),
+            Map.entry("server.netty.max-header-size", 32_768),
+            Map.entry("server.netty.request-decompression-enabled", false),
+            Map.entry("server.ssl.handshake-timeout", REQUEST_WITHIN),
+            // Under our referrer policy a browser's forms have "Origin: null". SecurityFilter checks where they are from.
+            Map.entry("server.cors.localhost-pass-through", true),
+            Map.entry("server.netty.parent.threads", 1),
+            Map.entry("server.netty.parent.shutdown-quiet-period", Duration.ZERO),
+            Map.entry("netty.event-loops.default.num-threads", 2),
+            Map.entry("netty.event-loops.default.shutdown-quiet-period", Duration.ZERO),
+            Map.entry("router.static-resources.assets.mapping", "/assets/**"),
+            Map.entry("router.static-resources.assets.paths", "classpath:assets"),
+            Map.entry("router.static-resources.webjars.mapping", "/webjars/**"),
+            Map.entry("router.static-resources.webjars.paths", "classpath:META-INF/resources/webjars"));
 
-    private Server(Endpoint endpoint, HttpServer http, Duration writeWithin) {
-        this.endpoint = endpoint;
-        this.http = http;
-        this.writeWithin = writeWithin;
-        timer.setRemoveOnCancelPolicy(true);
-        http.setExecutor(threads);
-    }
+    private final ApplicationContext context;
+    private final NettyEmbeddedServer netty;
+    private final ConnectionLimits limits;
 
-    /** Serves the routes on a free port of loopback, and takes everybody for this visitor. There is no login. */
-    public static Server forVisitor(List<Route> routes, Visitor visitor) {
-        return bind(Endpoint.of("127.0.0.1:0", List.of()), Optional.empty())
-                .serve("holdfast", routes, (_, behind) -> behind.apply(visitor));
+    private Server(ApplicationContext context, ConnectionLimits limits) {
+        this.context = context;
+        this.netty = context.getBean(NettyEmbeddedServer.class);
+        this.limits = limits;
+        netty.register(limits);
     }
 
     /**
      * Takes the port. Browsers wait until {@link #serve} is called.
      *
+     * @param shown the beans that controllers need; a controller whose beans are missing is left out
      * @throws Failure if the port is taken, or other machines could reach it without TLS
      */
-    public static Server bind(Endpoint endpoint, Optional<ServerCertificate> certificate) {
-        return bind(endpoint, certificate, WRITE_WITHIN);
+    public static Server bind(Endpoint endpoint, Optional<ServerCertificate> certificate, Object... shown) {
+        return bind(new ConnectionLimits(REQUEST_WITHIN, WRITE_WITHIN), endpoint, certificate, shown);
     }
 
-    static Server bind(Endpoint endpoint, Optional<ServerCertificate> certificate, Duration writeWithin) {
+    static Server bind(
+            ConnectionLimits limits, Endpoint endpoint, Optional<ServerCertificate> certificate, Object... shown) {
         String address =
                 endpoint.address().getHostString() + ":" + endpoint.address().getPort();
         if (certificate.isEmpty() && !endpoint.isLoopback()) {
             throw Failure.badInput("--listen " + address + ": other machines can reach this address, and without TLS "
                     + "they could read passwords. Add --certificate and --key, or --self-signed");
         }
-        LIMITS.forEach(System.getProperties()::putIfAbsent);
+        Map<String, Object> settings = new HashMap<>();
+        SETTINGS.forEach((name, value) -> settings.put("micronaut." + name, value));
+        settings.put("micronaut.server.host", endpoint.address().getAddress().getHostAddress());
+        settings.put("micronaut.server.port", endpoint.address().getPort());
+        settings.put("micronaut.server.ssl.port", endpoint.address().getPort());
+        settings.put("micronaut.server.ssl.enabled", certificate.isPresent());
+        ApplicationContext context = ApplicationContext.builder()
+                .beansPredicate(bean -> !bean.getClass().getName().startsWith("dev.holdfast.node."))
+                .singletons(endpoint)
+                .singletons(certificate.stream().toArray())
+                .singletons(shown)
+                .properties(settings)
+                .enableDefaultPropertySources(false)
+                .deduceEnvironment(false)
+                .banner(false)
+                .start();
+        Server server = new Server(context, limits);
         try {
-            if (certificate.isEmpty()) {
-                return new Server(endpoint, HttpServer.create(endpoint.address(), BACKLOG), writeWithin);
-            }
-            HttpsServer https = HttpsServer.create(endpoint.address(), BACKLOG);
-            https.setHttpsConfigurator(new HttpsConfigurator(certificate.get().context()));
-            return new Server(endpoint, https, writeWithin);
-        } catch (IOException taken) {
-            throw Failure.failed("cannot listen on " + address + ": " + taken.getMessage()
-                    + ". Choose another address or port with --listen");
+            server.netty.start();
+            return server;
+        } catch (ServerStartupException taken) {
+            throw Failure.failed("cannot listen on " + address + ": "
+                    + taken.getCause().getMessage() + ". Choose another address or port with --listen");
         }
     }
 
-    /** @param cluster the name on error pages */
-    public Server serve(String cluster, List<Route> routes, Gate gate) {
-        Router router = new Router(endpoint, cluster, routes, gate);
-        http.createContext("/", exchange -> router.handle(exchange, new Reply(exchange, timer, writeWithin)));
-        http.start();
-        isStarted = true;
+    /** @param logins the beans of the login filter; stored sessions belong to a port, which is known only now */
+    public Server serve(Object... logins) {
+        Stream.of(logins).forEach(context::registerSingleton);
+        limits.accept();
         return this;
     }
 
+    /** What Micronaut chooses the controllers and filters from. */
+    public Collection<BeanDefinitionReference<Object>> beans() {
+        return context.getBeanDefinitionReferences();
+    }
+
     public int port() {
-        return http.getAddress().getPort();
+        return netty.getPort();
     }
 
     /** Of the first page; it ends with a slash. */
     public URI address() {
-        return URI.create((http instanceof HttpsServer ? "https" : "http") + "://"
-                + endpoint.names().getFirst() + ":" + port() + "/");
+        return URI.create(netty.getScheme() + "://"
+                + context.getBean(Endpoint.class).names().getFirst() + ":" + port() + "/");
     }
 
+    /** The port is free when this returns. */
     @Override
     public void close() {
-        if (!isStarted) {
-            // Only the JDK's running dispatcher gives the port back.
-            http.start();
-            isStarted = true;
+        if (netty.isRunning()) {
+            netty.stopServerOnly();
+            context.close();
         }
-        threads.shutdownNow();
-        http.stop(0);
-        timer.shutdownNow();
     }
 }

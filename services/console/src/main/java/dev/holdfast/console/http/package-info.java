@@ -1,2 +1,2 @@
-/** The HTTP server: addresses, TLS, limits, headers and files, and the types that routes are written with. */
+/** The set-up of Micronaut's server: addresses, TLS, limits, headers, error pages, and what controllers share. */
 package dev.holdfast.console.http;

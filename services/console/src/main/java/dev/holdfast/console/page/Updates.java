@@ -1,6 +1,7 @@
 package dev.holdfast.console.page;
 
-import dev.holdfast.console.http.Response;
+import dev.holdfast.console.http.Feed;
+import io.micronaut.http.sse.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** What one stream sends: first every part, then those that changed, ages every 10 s, and a tick each second. */
-public final class Updates implements Response.Feed {
+public final class Updates implements Feed {
 
     private static final long AGES_EVERY_SECONDS = 10;
 
@@ -24,7 +25,7 @@ public final class Updates implements Response.Feed {
     }
 
     @Override
-    public List<Response.Event> next() {
+    public List<Event<String>> next() {
         Screen screen = screens.get();
         Instant now = screen.at();
         boolean withAges =
@@ -32,22 +33,22 @@ public final class Updates implements Response.Feed {
         if (withAges) {
             agesSent = now;
         }
-        List<Response.Event> events = new ArrayList<>();
+        List<Event<String>> events = new ArrayList<>();
         Map<String, Part> shown = new HashMap<>();
         screen.parts().forEach(part -> compare(part, withAges, shown, events));
         sent = shown;
         if (ticked == null || ticked.getEpochSecond() != now.getEpochSecond() || !events.isEmpty()) {
             ticked = now;
-            events.add(new Response.Event(
+            events.add(Feed.event(
                     "tick", screen.logAge() == null ? "-" : "" + screen.logAge().toMillis()));
         }
         return events;
     }
 
-    private void compare(Part part, boolean withAges, Map<String, Part> shown, List<Response.Event> events) {
+    private void compare(Part part, boolean withAges, Map<String, Part> shown, List<Event<String>> events) {
         Part before = sent.get(part.id());
         if (before == null || part.hasNewsSince(before) || withAges && part.differsFrom(before)) {
-            events.add(new Response.Event("changed", part.html().strip()));
+            events.add(Feed.event("changed", part.html().strip()));
             shown.put(part.id(), part);
             part.rows().forEach(row -> shown.put(row.id(), row));
         } else {

@@ -1,20 +1,12 @@
 package dev.holdfast.console.sites;
 
-import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
-import dev.holdfast.console.http.Templates;
-import dev.holdfast.console.page.Frame;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
-/** The page of all sites. It only reads. */
+/** The processes that read the sites, and what they said last. */
 public final class Sites implements AutoCloseable {
-
-    private static final String STREAM = "/stream";
 
     private final List<SiteWatch> watches = new ArrayList<>();
     private final List<SiteProcess> processes = new ArrayList<>();
@@ -36,18 +28,6 @@ public final class Sites implements AutoCloseable {
             }
         }
         return sites;
-    }
-
-    public List<Route> routes() {
-        return List.of(
-                Route.get("/", this::page),
-                Route.get(STREAM, _ -> new Response.Stream(new SitesFeed(this::now, System::nanoTime))));
-    }
-
-    private Response page(Request request) {
-        AllSites sites = now();
-        Frame frame = new Frame("", sites.title(), request.visitor()).updatedBy(STREAM);
-        return Response.html(Templates.render("sites/page.jte", Map.of("frame", frame, "sites", sites)));
     }
 
     AllSites now() {

@@ -1,7 +1,8 @@
 package dev.holdfast.console.sites;
 
-import dev.holdfast.console.http.Response;
+import dev.holdfast.console.http.Feed;
 import dev.holdfast.console.http.Templates;
+import io.micronaut.http.sse.Event;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The updates of one page of all sites: once a second the parts that changed, then a tick. */
-final class SitesFeed implements Response.Feed {
+final class SitesFeed implements Feed {
 
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final List<String> PARTS = List.of("sites/verdict.jte", "sites/table.jte");
@@ -27,21 +28,21 @@ final class SitesFeed implements Response.Feed {
     }
 
     @Override
-    public List<Response.Event> next() {
+    public List<Event<String>> next() {
         long now = nanos.getAsLong();
         if (!sent.isEmpty() && now - tickedAt < TICK.toNanos()) {
             return List.of();
         }
         tickedAt = now;
         Map<String, Object> model = Map.of("sites", sites.get());
-        List<Response.Event> events = new ArrayList<>();
+        List<Event<String>> events = new ArrayList<>();
         for (String part : PARTS) {
             String html = Templates.render(part, model).strip();
             if (!html.equals(sent.put(part, html))) {
-                events.add(new Response.Event("changed", html));
+                events.add(Feed.event("changed", html));
             }
         }
-        events.add(new Response.Event("tick", "-"));
+        events.add(Feed.event("tick", "-"));
         return events;
     }
 }

@@ -6,7 +6,6 @@ import static dev.holdfast.console.act.Desk.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.console.http.Response;
 import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
@@ -17,6 +16,7 @@ import dev.holdfast.operations.request.Operator;
 import dev.holdfast.simulator.scenario.Action;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.Occurrence;
+import io.micronaut.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -153,7 +153,7 @@ class ActsTest {
             assertThatThrownBy(() -> desk.post(ADMIN, with(form, field, "?"))).isInstanceOf(Failure.class);
         }
         desk.now = desk.now.plus(Form.VALID_FOR).plusSeconds(1);
-        Response again = desk.post(ADMIN, form);
+        HttpResponse<String> again = desk.post(ADMIN, form);
         assertThat(text(again)).contains("older than 15 minutes", "value=\"patching\"");
         assertThat(desk.background).isEmpty();
         assertThat(desk.submit(ADMIN, with(Desk.hiddenFields(again), "why", "patching")))
@@ -176,17 +176,16 @@ class ActsTest {
     @Test
     void aSecondClickIsTheSameCommandAlsoAfterARestart() {
         Map<String, String> form = desk.form(ADMIN, STOP, "why", "patching");
-        Response.Redirect next = (Response.Redirect) desk.post(ADMIN, form);
-        Response.Content waiting = (Response.Content) desk.get(ADMIN, next.location());
+        String next = desk.post(ADMIN, form).header("Location");
+        HttpResponse<String> waiting = desk.get(ADMIN, next);
         assertThat(text(waiting)).contains("Waiting for the answer");
-        assertThat(waiting.headers()).containsEntry("Refresh", "1");
+        assertThat(waiting.header("Refresh")).isEqualTo("1");
 
         String answer = desk.submit(ADMIN, form);
         desk.restartConsole();
 
         assertThat(answer).contains("<h1>Accepted").isEqualTo(desk.submit(ADMIN, form));
-        assertThat(((Response.Content) desk.get(ADMIN, next.location())).headers())
-                .isEmpty();
+        assertThat(desk.get(ADMIN, next).header("Refresh")).isNull();
         desk.events.clear();
         assertThat(desk.submit(ADMIN, form)).contains("Answered earlier");
         assertThat(desk.written).hasSize(1);

@@ -5,16 +5,16 @@ import static dev.holdfast.console.act.Desk.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.console.history.EmptyPast;
+import dev.holdfast.console.http.EventStreams;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
-import dev.holdfast.console.page.Pages;
+import dev.holdfast.console.page.PageController;
 import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.core.alert.AlertDelivery;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.messaging.security.Role;
+import io.micronaut.http.sse.Event;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
@@ -52,16 +52,12 @@ class AttentionActsTest {
         Desk.Person one = new Desk.Person("", Role.ADMINISTRATE, "session-3");
         Desk.Person other = new Desk.Person("", Role.ADMINISTRATE, "session-4");
         desk.submit(one, desk.form(one, "/act?do=claim&node=a", "who", "nightshift"));
-        Route stream = new Pages(SampleReadings.CONFIG, desk::reading, new EmptyPast(), desk.acts)
-                .routes().stream()
-                        .filter(route -> route.path().equals("/stream"))
-                        .findFirst()
-                        .orElseThrow();
-        Function<Desk.Person, String> sentTo =
-                person -> ((Response.Stream) stream.answer().apply(new Request("/stream", Map.of(), person)))
-                        .feed()
-                        .next()
-                        .toString();
+        PageController pages = new PageController(
+                SampleReadings.CONFIG, desk::reading, new EmptyPast(), desk.acts, new EventStreams());
+        Function<Desk.Person, String> sentTo = person -> pages.updates(new Request("/stream", Map.of(), person)).next().stream()
+                .map(Event::getData)
+                .toList()
+                .toString();
 
         assertThat(sentTo.apply(one)).contains("I am no longer on it");
         assertThat(sentTo.apply(other)).contains("Take over").doesNotContain("I am no longer on it");

@@ -4,7 +4,6 @@ import static dev.holdfast.console.act.Desk.ADMIN;
 import static dev.holdfast.console.act.Desk.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.console.http.Response;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -12,6 +11,7 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.simulator.scenario.Action;
 import dev.holdfast.view.overview.SnapshotText;
+import io.micronaut.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class DangerousActsTest {
         desk.happen(new Action.Heal("a"), state -> state.node("a").isLive());
         desk.happen(new Action.Cut("a"), DangerousActsTest::isSilent);
 
-        Response again = desk.post(ADMIN, wrong);
+        HttpResponse<String> again = desk.post(ADMIN, wrong);
 
         assertThat(desk.background).isEmpty();
         assertThat(text(again)).contains("Type the name of the node that you saw", "value=\"no light\"");

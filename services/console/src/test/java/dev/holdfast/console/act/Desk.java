@@ -3,8 +3,6 @@ package dev.holdfast.console.act;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.decide.stage.DecisionMaker;
@@ -31,6 +29,7 @@ import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.LastBeats;
 import dev.holdfast.view.read.Occurrence;
+import io.micronaut.http.HttpResponse;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +81,7 @@ final class Desk {
     String problem = "";
     ClusterState state;
     Acts acts;
+    private ActController controller;
 
     private final Map<String, LastBeats.Beat> beats = new HashMap<>();
     private final ScriptedRun run = new ScriptedRun(SETTING, new Onlooker() {
@@ -114,10 +114,8 @@ final class Desk {
 
     void restartConsole() {
         background.clear();
-        acts = new Acts(
-                CLUSTER,
-                this::reading,
-                new Outbox((visitor, command) -> sender.send(visitor, command), background::add));
+        acts = new Acts(new Outbox((visitor, command) -> sender.send(visitor, command), background::add));
+        controller = new ActController(CLUSTER, this::reading, acts);
     }
 
     void happen(Action action, Predicate<ClusterState> end) {
@@ -157,13 +155,14 @@ final class Desk {
                 .forEach(decision -> events.addFirst(new Occurrence.Decided(now, decision.sequence(), decision)));
     }
 
-    Response get(Visitor visitor, String link) {
+    HttpResponse<String> get(Visitor visitor, String link) {
         URI uri = URI.create(link);
         Map<String, String> query = new HashMap<>();
         for (String pair : uri.getRawQuery().split("&")) {
             query.put(pair.split("=")[0], URLDecoder.decode(pair.split("=")[1], StandardCharsets.UTF_8));
         }
-        return answer(Route.Method.GET, new Request(uri.getPath(), query, visitor));
+        Request request = new Request(uri.getPath(), query, visitor);
+        return uri.getPath().equals("/act/answer") ? controller.answer(request) : controller.ask(request);
     }
 
     /** The hidden fields of the question behind that link, and the fields given as names and values in turn. */
@@ -175,21 +174,21 @@ final class Desk {
         return form;
     }
 
-    static Map<String, String> hiddenFields(Response page) {
+    static Map<String, String> hiddenFields(HttpResponse<String> page) {
         Map<String, String> fields = new HashMap<>();
         HIDDEN.matcher(text(page)).results().forEach(field -> fields.put(field.group(1), field.group(2)));
         return fields;
     }
 
-    Response post(Visitor visitor, Map<String, String> form) {
-        return answer(Route.Method.POST, new Request("/act", form, visitor));
+    HttpResponse<String> post(Visitor visitor, Map<String, String> form) {
+        return controller.send(new Request("/act", form, visitor));
     }
 
     /** Posts the form, lets the sending end, and returns the page of the answer. */
     String submit(Visitor visitor, Map<String, String> form) {
-        Response.Redirect next = (Response.Redirect) post(visitor, form);
+        String next = post(visitor, form).header("Location");
         finishSending();
-        return text(get(visitor, next.location()));
+        return text(get(visitor, next));
     }
 
     /** Opens the question and submits its form as an administrator, with a reason. */
@@ -202,20 +201,11 @@ final class Desk {
         background.clear();
     }
 
-    static String text(Response page) {
-        return new String(((Response.Content) page).body(), StandardCharsets.UTF_8);
+    static String text(HttpResponse<String> page) {
+        return page.body();
     }
 
-    static int status(Response page) {
-        return ((Response.Content) page).status();
-    }
-
-    private Response answer(Route.Method method, Request request) {
-        return acts.routes().stream()
-                .filter(route -> route.method() == method && route.path().equals(request.path()))
-                .findFirst()
-                .orElseThrow()
-                .answer()
-                .apply(request);
+    static int status(HttpResponse<String> page) {
+        return page.code();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.console.http;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -63,7 +64,7 @@ public final class Client {
 
     /** Sends a request, and leaves the answer to the caller. */
     public Socket open(String method, String target, String body, String... headers) throws IOException {
-        StringBuilder request = new StringBuilder(method + " " + target + " HTTP/1.0\r\n");
+        StringBuilder request = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
         Arrays.stream(headers).forEach(header -> request.append(header).append("\r\n"));
         if (!request.toString().contains("\nHost:")) {
             request.append("Host: 127.0.0.1:" + port + "\r\n");
@@ -101,9 +102,21 @@ public final class Client {
             String[] cookie = headers.get("set-cookie").split(";")[0].split("=", 2);
             cookies.compute(cookie[0], (_, _) -> cookie[1].isEmpty() ? null : cookie[1]);
         }
+        boolean isChunked = headers.containsKey("transfer-encoding");
         return new Answer(
                 Integer.parseInt(head.split(" ")[1]),
                 headers,
-                socket.getInputStream().readAllBytes());
+                isChunked ? chunks(socket) : socket.getInputStream().readAllBytes());
+    }
+
+    private static byte[] chunks(Socket socket) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        int size;
+        do {
+            size = Integer.parseInt(readUntil(socket, "\r\n").strip(), 16);
+            body.write(socket.getInputStream().readNBytes(size));
+            readUntil(socket, "\r\n");
+        } while (size > 0);
+        return body.toByteArray();
     }
 }

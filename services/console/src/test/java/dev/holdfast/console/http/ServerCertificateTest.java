@@ -21,7 +21,6 @@ import java.security.interfaces.ECPrivateKey;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -65,19 +64,17 @@ class ServerCertificateTest {
         Path certificate = folder.resolve("fullchain.pem");
         Path key = folder.resolve("privkey.pem");
         write("EC", true, certificate, key);
-        Gate gate = (call, _) -> Response.seeOther("/", Map.of("Set-Cookie", call.setCookie("session", "x", 1)));
-        try (Server server = Server.bind(
-                        Endpoint.of("127.0.0.1:0", List.of()), Optional.of(new ServerCertificate(certificate, key)))
-                .serve("clinic", List.of(), gate)) {
+        try (Server server = Server.bind(TestServer.LOOPBACK, Optional.of(new ServerCertificate(certificate, key)))) {
+            String login = TestServer.serve(server, folder);
             Certificate old = PemIdentity.read(certificate, key).chain().getFirst();
-            assertThat(ask(server, old)).contains("__Host-holdfast-session-8443=x", "; Secure");
+            assertThat(ask(server, login, old)).contains("__Host-holdfast-session-8443=", "; Secure");
 
             Files.writeString(key, "half written");
             Files.setLastModifiedTime(key, FileTime.fromMillis(1000));
-            assertThat(ask(server, old)).contains("303");
+            assertThat(ask(server, login, old)).contains("303");
 
             write("RSA", true, certificate, key);
-            assertThat(ask(server, PemIdentity.read(certificate, key).chain().getFirst()))
+            assertThat(ask(server, login, PemIdentity.read(certificate, key).chain().getFirst()))
                     .contains("303");
         }
     }
@@ -144,7 +141,7 @@ class ServerCertificateTest {
     }
 
     /** The head of the answer, to a client that trusts only this certificate. */
-    private static String ask(Server server, Certificate trusted) throws Exception {
+    private static String ask(Server server, String target, Certificate trusted) throws Exception {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         store.setCertificateEntry("console", trusted);
@@ -155,7 +152,7 @@ class ServerCertificateTest {
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream()
-                    .write("GET / HTTP/1.0\r\nHost: localhost:8443\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                    .write(("GET " + target + " HTTP/1.0\r\nHost: localhost:8443\r\n\r\n").getBytes(StandardCharsets.UTF_8));
             return Client.readUntil(socket, "\r\n\r\n");
         }
     }

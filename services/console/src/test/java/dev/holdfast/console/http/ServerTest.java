@@ -4,75 +4,147 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.console.http.Client.Answer;
-import dev.holdfast.messaging.security.Role;
+import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.RequestAttribute;
+import io.micronaut.http.sse.Event;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
 
 class ServerTest {
 
     private static final String LONG_PAGE = "<p>guest</p>".repeat(500);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private final List<Request> posted = new CopyOnWriteArrayList<>();
-    private final CompletableFuture<Thread> streaming = new CompletableFuture<>();
-    private final List<Route> routes = List.of(
-            Route.get("/", request -> Response.html(new TreeMap<>(request.parameters()).toString())),
-            Route.get("/long", _ -> Response.html(LONG_PAGE)),
-            Route.get(
-                    "/own",
-                    _ -> new Response.Content(200, "text/html", new byte[1], Map.of("Content-Security-Policy", "own"))),
-            Route.get("/silent", _ -> {
-                throw Failure.noAnswer("no <b>answer</b> from postgres://app:hunter2@db");
-            }),
-            Route.get("/bug", _ -> {
-                throw new IllegalStateException("inner detail");
-            }),
-            Route.get("/stream", _ -> stream(List.of(new Response.Event("changed", "one\rtwo\r\n\nthree")))),
-            Route.get("/quiet", _ -> stream(List.of())),
-            Route.get("/flood", _ -> stream(List.of(new Response.Event("changed", "x".repeat(8 << 20))))),
-            Route.post("/act", request -> {
-                posted.add(request);
-                return new Response.Redirect("/");
-            }));
-    private final Server server = Server.forVisitor(routes, new Anybody("nightshift", Role.OPERATE, "right"));
-    private final Client client = new Client(server.port());
+    private static final Seen SEEN = new Seen(new CopyOnWriteArrayList<>(), new Semaphore(0));
 
-    private record Anybody(String name, Role role, String token) implements Visitor {
-        @Override
-        public ClusterAccess connect() {
-            throw Failure.failed("there is no cluster");
+    @TempDir
+    static Path folder;
+
+    private static Server server;
+    private static Client client;
+    private static String token;
+
+    /** The forms that reached the controller, and a permit for each of its streams that has ended. */
+    record Seen(List<Request> posted, Semaphore ended) {}
+
+    /** Pages and streams of each kind. */
+    @Controller(produces = MediaType.ALL, consumes = MediaType.ALL)
+    @Requires(bean = Seen.class)
+    static final class Sample {
+
+        private final Seen seen;
+        private final EventStreams streams;
+
+        Sample(Seen seen, EventStreams streams) {
+            this.seen = seen;
+            this.streams = streams;
+        }
+
+        @Get
+        HttpResponse<String> parameters(@RequestAttribute Request request) {
+            return Responses.html(new TreeMap<>(request.parameters()).toString());
+        }
+
+        @Get("/long")
+        HttpResponse<String> longPage() {
+            return Responses.html(LONG_PAGE);
+        }
+
+        @Get("/own")
+        HttpResponse<String> own() {
+            return Responses.html("page").header("Content-Security-Policy", "own");
+        }
+
+        @Get("/silent")
+        HttpResponse<String> silent() {
+            throw Failure.noAnswer("no <b>answer</b> from postgres://app:hunter2@db");
+        }
+
+        @Get("/bug")
+        HttpResponse<String> bug() {
+            throw new IllegalStateException("inner detail");
+        }
+
+        @Get(uri = "/stream/{kind}", produces = MediaType.TEXT_EVENT_STREAM)
+        Publisher<Event<String>> stream(String kind, @RequestAttribute Request request) {
+            List<Event<String>> events = switch (kind) {
+                case "lines" -> List.of(Feed.event("changed", "one\rtwo\r\n\nthree"));
+                case "flood" -> List.of(Feed.event("changed", "x".repeat(8 << 20)));
+                default -> List.of();
+            };
+            return Flux.from(streams.open(() -> events, request.visitor()))
+                    .doFinally(_ -> seen.ended().release());
+        }
+
+        @Post("/act")
+        HttpResponse<String> act(@RequestAttribute Request request) {
+            seen.posted().add(request);
+            return Responses.seeOther("/");
         }
     }
 
-    private Response stream(List<Response.Event> events) {
-        streaming.complete(Thread.currentThread());
-        return new Response.Stream(() -> events);
+    @BeforeAll
+    static void start() {
+        server = Server.bind(TestServer.LOOPBACK, Optional.empty(), SEEN, SampleReadings.CONFIG);
+        client = TestServer.loggedIn(server, folder);
+        token = client.get("/nowhere").field("token");
     }
 
-    @AfterEach
-    void stop() {
+    @BeforeEach
+    void forget() {
+        SEEN.posted().clear();
+    }
+
+    @AfterAll
+    static void stop() {
         server.close();
+    }
+
+    private static Server strict(Duration requestWithin, Duration writeWithin) {
+        return Server.bind(
+                new ConnectionLimits(requestWithin, writeWithin), TestServer.LOOPBACK, Optional.empty(), SEEN);
+    }
+
+    private static void assertStreamsEnd(int count) throws InterruptedException {
+        assertThat(SEEN.ended().tryAcquire(count, PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+    }
+
+    private static Socket connect(Server to) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), to.port());
+        socket.setSoTimeout((int) PATIENCE.toMillis());
+        return socket;
     }
 
     @ParameterizedTest
@@ -97,7 +169,7 @@ class ServerTest {
     @Test
     void parametersAreDecoded() {
         assertThat(client.get("/?name=a+b%26%C3%A4&empty&name=second").body()).isEqualTo("{empty=, name=a b&ä}");
-        assertThat(client.post("/act", "token=right&why=100%").status()).isEqualTo(400);
+        assertThat(client.post("/act", "token=" + token + "&why=100%").status()).isEqualTo(400);
     }
 
     @ParameterizedTest
@@ -110,7 +182,15 @@ class ServerTest {
         "192.0.2.1, 421"
     })
     void onlyItsOwnNamesAreAnswered(String host, int status) {
-        assertThat(client.get("/", "Host: " + host).status()).isEqualTo(status);
+        Answer answer = client.get("/assets/icon.svg", "Host: " + host);
+
+        assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.body()).doesNotContain(SampleReadings.CONFIG.name());
+    }
+
+    @Test
+    void anAddressThatCannotBeParsedIsRefused() {
+        assertThat(client.get("/?name=100%").status()).isEqualTo(400);
     }
 
     @Test
@@ -155,16 +235,21 @@ class ServerTest {
         ", token=right, 403"
     })
     void aPostNeedsTheTokenAndAPageOfThisConsole(String site, String form, int status) {
-        Answer answer =
-                client.ask("POST", "/act?token=right", form, site == null ? "Origin: null" : "Sec-Fetch-Site: " + site);
+        Answer answer = client.ask(
+                "POST",
+                "/act?token=" + token,
+                form.replace("right", token),
+                "Origin: null",
+                site == null ? "Accept: */*" : "Sec-Fetch-Site: " + site);
 
         assertThat(answer.status()).isEqualTo(status);
-        assertThat(posted).hasSize(status == 303 ? 1 : 0);
+        assertThat(SEEN.posted()).hasSize(status == 303 ? 1 : 0);
     }
 
     @Test
     void aFormAboveTheLimitIsRefused() {
-        String full = "token=right&why=" + "x".repeat(Call.MOST_BODY_BYTES - 16);
+        String start = "token=" + token + "&why=";
+        String full = start + "x".repeat(Call.MOST_BODY_BYTES - start.length());
 
         assertThat(client.post("/act", full).status()).isEqualTo(303);
         assertThat(client.post("/act", full + "x").status()).isEqualTo(413);
@@ -176,7 +261,7 @@ class ServerTest {
         assertThat(client.get("/nowhere").body()).contains("<html", "There is no such page.");
         assertThat(client.ask("DELETE", "/", "").status()).isEqualTo(405);
         assertThat(client.get("/act").headers()).containsEntry("allow", "POST");
-        assertThat(posted).isEmpty();
+        assertThat(SEEN.posted()).isEmpty();
     }
 
     @Test
@@ -192,7 +277,7 @@ class ServerTest {
 
     @Test
     void pagesAreCompressedForThoseWhoAsk() throws IOException {
-        byte[] packed = client.get("/long", "Accept-Encoding: br, gzip").bytes();
+        byte[] packed = client.get("/long", "Accept-Encoding: br, gzip, zstd").bytes();
 
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packed))).hasContent(LONG_PAGE);
         assertThat(client.get("/long").body()).isEqualTo(LONG_PAGE);
@@ -210,6 +295,9 @@ class ServerTest {
         assertThat(files)
                 .allSatisfy(
                         file -> assertThat(client.get(file).status()).as(file).isEqualTo(200));
+        assertThat(files)
+                .allSatisfy(file -> assertThat(client.get(file).headers())
+                        .containsEntry("cache-control", file.startsWith("/webjars/") ? "max-age=604800" : "no-store"));
     }
 
     @ParameterizedTest
@@ -227,52 +315,98 @@ class ServerTest {
     }
 
     @Test
-    void everyLineOfAnEventIsData() throws IOException {
-        try (Socket socket = client.open("GET", "/stream", "")) {
+    void everyLineOfAnEventIsDataAndAStreamIsNotCompressed() throws Exception {
+        try (Socket socket = client.open("GET", "/stream/lines", "", "Accept-Encoding: gzip")) {
             assertThat(Client.readUntil(socket, "three\n\n"))
-                    .contains("text/event-stream")
+                    .contains("text/event-stream", "retry: 1000\n")
                     .endsWith("event: changed\ndata: one\ndata: two\ndata: \ndata: three\n\n");
         }
+        assertStreamsEnd(1);
     }
 
     @Test
     void aQuietStreamEndsWhenTheBrowserHasLeft() throws Exception {
-        try (Socket socket = client.open("GET", "/quiet", "")) {
+        try (Socket socket = client.open("GET", "/stream/quiet", "")) {
             Client.readUntil(socket, "retry");
             socket.setSoLinger(true, 0);
         }
 
-        assertThat(streaming.get().join(PATIENCE)).isTrue();
+        assertStreamsEnd(1);
     }
 
     @Test
     void aStreamThatIsNotReadIsEnded() throws Exception {
-        Gate open = (_, behind) -> behind.apply(new Anybody("", Role.LOOK, "right"));
-        try (Server strict = Server.bind(
-                                Endpoint.of("127.0.0.1:0", List.of()), Optional.empty(), Duration.ofMillis(100))
-                        .serve("clinic", routes, open);
-                Socket _ = new Client(strict.port()).open("GET", "/flood", "")) {
-            assertThat(streaming.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).join(PATIENCE))
-                    .isTrue();
+        try (Server strict = strict(Duration.ofHours(1), Duration.ofMillis(500));
+                Socket _ = TestServer.loggedIn(strict, folder).open("GET", "/stream/flood", "")) {
+            assertStreamsEnd(1);
         }
     }
 
     @Test
-    void streamsAreLimitedAndNeitherTheyNorAStalledRequestHoldUpPages() throws IOException {
-        List<Socket> open = new ArrayList<>(List.of(new Socket(InetAddress.getLoopbackAddress(), server.port())));
+    void aRequestThatIsNotFinishedIsEndedButAStreamGoesOn() throws Exception {
+        try (Server strict = strict(Duration.ofSeconds(1), Duration.ofHours(1));
+                Socket stream = TestServer.loggedIn(strict, folder).open("GET", "/stream/lines", "")) {
+            Client.readUntil(stream, "retry");
+            String first = "HEAD /assets/icon.svg HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            try (Socket head = connect(strict);
+                    Socket body = connect(strict);
+                    Socket second = connect(strict)) {
+                send(head, "GET / HT");
+                send(body, "POST /act HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\ntoken");
+                send(second, first + "GET / HT");
+
+                assertThat(head.getInputStream().readAllBytes()).isEmpty();
+                assertThat(body.getInputStream().readAllBytes()).isEmpty();
+                assertThat(second.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 200");
+            }
+            stream.getInputStream().skipNBytes(stream.getInputStream().available());
+            Client.readUntil(stream, "three");
+        }
+        assertStreamsEnd(1);
+    }
+
+    private static void send(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void oneConnectionTooManyIsClosed() throws IOException {
+        List<Socket> open = new ArrayList<>();
+        try (Server strict = strict(Duration.ofHours(1), Duration.ofHours(1))) {
+            TestServer.serve(strict, folder);
+            while (open.size() < ConnectionLimits.MOST_CONNECTIONS) {
+                open.add(connect(strict));
+                send(open.getLast(), "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                Client.readUntil(open.getLast(), "303");
+            }
+            open.add(connect(strict));
+
+            assertThat(open.getLast().getInputStream().read()).isEqualTo(-1);
+        } finally {
+            for (Socket socket : open) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void streamsAreLimitedAndNeitherTheyNorAStalledRequestHoldUpPages() throws Exception {
+        List<Socket> open = new ArrayList<>(List.of(connect(server)));
         try {
-            open.getFirst().getOutputStream().write("GET / HT".getBytes(StandardCharsets.UTF_8));
-            while (open.size() <= Router.MOST_STREAMS) {
-                open.add(client.open("GET", "/quiet", ""));
+            send(open.getFirst(), "GET / HT");
+            client.open("HEAD", "/stream/quiet", "").close();
+            while (open.size() <= EventStreams.MOST_STREAMS) {
+                open.add(client.open("GET", "/stream/quiet", ""));
                 Client.readUntil(open.getLast(), "retry");
             }
 
-            assertThat(client.get("/quiet").status()).isEqualTo(503);
+            assertThat(client.get("/stream/quiet").status()).isEqualTo(503);
             assertThat(client.get("/").status()).isEqualTo(200);
         } finally {
             for (Socket socket : open) {
                 socket.close();
             }
         }
+        assertStreamsEnd(EventStreams.MOST_STREAMS);
     }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.console.page;
 import static dev.holdfast.console.page.Site.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.console.http.Response;
+import dev.holdfast.console.http.Feed;
 import dev.holdfast.messaging.security.Role;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -41,13 +41,13 @@ class BackupPagesTest {
     @Test
     void progressIsSentAsItChanges() {
         Site site = new Site(SampleBackups.sending(256));
-        Response.Feed feed = site.stream("of", "/guest", "name", "shop-db");
+        Feed feed = site.stream("of", "/guest", "name", "shop-db");
         feed.next();
 
         site.becomes(SampleReadings.aged(SampleBackups.sending(512), Duration.ofSeconds(1), Duration.ZERO));
 
         assertThat(feed.next())
-                .anySatisfy(event -> assertThat(event.data()).contains("512 MiB of 1.0 GiB (50 %)", "<progress"));
+                .anySatisfy(event -> assertThat(event.getData()).contains("512 MiB of 1.0 GiB (50 %)", "<progress"));
     }
 
     @Test

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.EmptyPast;
 import dev.holdfast.console.http.Server;
+import dev.holdfast.console.http.TestServer;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
-import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.browser.Tab;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,12 +36,16 @@ class ManyGuestsIT {
                 many.events(),
                 "",
                 many.secrets());
-        Pages pages =
-                new Pages(SampleReadings.CONFIG, readings, new EmptyPast(), new Acts(SampleReadings.CONFIG, readings));
-        try (Server server = Server.forVisitor(pages.routes(), SampleReadings.visitor(Role.ADMINISTRATE));
+        try (Server server = Server.bind(
+                        TestServer.LOOPBACK,
+                        Optional.empty(),
+                        SampleReadings.CONFIG,
+                        readings,
+                        new EmptyPast(),
+                        new Acts());
                 Browser browser = Browser.start(folder)) {
             Tab tab = browser.newTab();
-            String address = "http://127.0.0.1:" + server.port() + "/";
+            String address = "http://127.0.0.1:" + server.port() + TestServer.serve(server, folder);
             long first = millisToLoad(tab, address);
             long later = millisToLoad(tab, address);
             System.out.println("measured: the first page with 500 guests is loaded in " + first

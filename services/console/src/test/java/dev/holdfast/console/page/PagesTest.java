@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.console.http.Response;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.alert.AlertSilence;
@@ -216,7 +215,7 @@ class PagesTest {
         assertThatThrownBy(() -> site.get("/guests", "show", "x")).hasMessageContaining("Use all, trouble");
         assertThatThrownBy(() -> site.get("/guest")).hasMessageContaining("/guest?name=NAME");
         assertThatThrownBy(() -> site.get("/stream", "of", "/act")).hasMessageContaining("of=/act");
-        assertThat(((Response.Content) site.get("/node", "name", "x")).status()).isEqualTo(404);
+        assertThat(site.get("/node", "name", "x").code()).isEqualTo(404);
     }
 
     @Test

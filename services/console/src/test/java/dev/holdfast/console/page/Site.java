@@ -5,13 +5,13 @@ import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.EmptyPast;
 import dev.holdfast.console.history.Moment;
 import dev.holdfast.console.history.Past;
+import dev.holdfast.console.http.EventStreams;
+import dev.holdfast.console.http.Feed;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.messaging.security.Role;
-import java.nio.charset.StandardCharsets;
+import io.micronaut.http.HttpResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** The pages of the sample cluster, asked without a server. */
 final class Site {
 
-    private final List<Route> routes;
+    private final PageController pages;
     private Reading reading;
     private Role role = Role.ADMINISTRATE;
 
@@ -41,7 +41,7 @@ final class Site {
             }
         };
         Readings readings = () -> reading;
-        routes = new Pages(config, readings, past, new Acts(config, readings)).routes();
+        pages = new PageController(config, readings, past, new Acts(), new EventStreams());
     }
 
     Site as(Role other) {
@@ -53,24 +53,30 @@ final class Site {
         reading = next;
     }
 
-    Response get(String path, String... namesAndValues) {
+    HttpResponse<String> get(String path, String... namesAndValues) {
+        Request request = request(path, namesAndValues);
+        return switch (path) {
+            case "/" -> pages.overview(request);
+            case "/guest" -> pages.guest(request);
+            case "/node" -> pages.node(request);
+            default -> pages.list(request);
+        };
+    }
+
+    private Request request(String path, String... namesAndValues) {
         Map<String, String> parameters = new HashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             parameters.put(namesAndValues[i], namesAndValues[i + 1]);
         }
-        Route route = routes.stream()
-                .filter(each -> each.path().equals(path))
-                .findFirst()
-                .orElseThrow();
-        return route.answer().apply(new Request(path, parameters, SampleReadings.visitor(role)));
+        return new Request(path, parameters, SampleReadings.visitor(role));
     }
 
     String page(String path, String... namesAndValues) {
-        return new String(((Response.Content) get(path, namesAndValues)).body(), StandardCharsets.UTF_8);
+        return get(path, namesAndValues).body();
     }
 
-    Response.Feed stream(String... namesAndValues) {
-        return ((Response.Stream) get("/stream", namesAndValues)).feed();
+    Feed stream(String... namesAndValues) {
+        return pages.updates(request("/stream", namesAndValues));
     }
 
     /** Every page, and what its stream sends first. */
@@ -79,7 +85,7 @@ final class Site {
         for (String path : Address.PATHS) {
             String name = path.equals("/node") ? "a" : "billing";
             answers.add(page(path, "name", name));
-            stream("of", path, "name", name).next().forEach(event -> answers.add(event.data()));
+            stream("of", path, "name", name).next().forEach(event -> answers.add(event.getData()));
         }
         return answers;
     }

@@ -2,7 +2,8 @@ package dev.holdfast.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.console.http.Response;
+import dev.holdfast.console.http.Feed;
+import io.micronaut.http.sse.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +58,7 @@ class UpdatesTest {
     @Test
     void aStreamOfThePagesSendsTheLossOfANodeButNotThatTimePasses() {
         Site site = new Site(SampleReadings.well());
-        Response.Feed feed = site.stream();
+        Feed feed = site.stream();
         String page = site.page("/");
         assertThat(names(feed.next()))
                 .contains("verdict", "needs", "guest-list", "node-list", "event-list")
@@ -83,11 +84,11 @@ class UpdatesTest {
                 id, "<li id=\"%s\">%s <span class=\"age\" data-age=\"%d\">%<d s</span></li>".formatted(id, state, age));
     }
 
-    private static List<String> names(List<Response.Event> events) {
+    private static List<String> names(List<Event<String>> events) {
         return events.stream()
-                .map(event -> event.name().equals("tick")
+                .map(event -> event.getName().equals("tick")
                         ? "tick"
-                        : Site.all("id=\"([^\"]+)\"", event.data()).getFirst())
+                        : Site.all("id=\"([^\"]+)\"", event.getData()).getFirst())
                 .toList();
     }
 }

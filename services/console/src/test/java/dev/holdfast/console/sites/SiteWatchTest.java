@@ -2,8 +2,8 @@ package dev.holdfast.console.sites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.console.http.Response;
 import dev.holdfast.console.http.Templates;
+import io.micronaut.http.sse.Event;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -102,15 +102,15 @@ class SiteWatchTest {
     @Test
     void aStreamSendsEverythingFirstThenChangesAndATickEachSecond() {
         SitesFeed feed = new SitesFeed(this::all, () -> time.toNanos());
-        assertThat(feed.next()).extracting(Response.Event::name).containsExactly("changed", "changed", "tick");
+        assertThat(feed.next()).extracting(Event::getName).containsExactly("changed", "changed", "tick");
         assertThat(feed.next()).isEmpty();
 
         time = time.plusSeconds(1);
-        assertThat(feed.next()).extracting(Response.Event::name).containsExactly("tick");
+        assertThat(feed.next()).extracting(Event::getName).containsExactly("tick");
 
         time = time.plusSeconds(1);
         say(west, summary("w", SiteState.WELL, WELL, 0));
-        assertThat(feed.next().getFirst().data()).contains("id=\"verdict\"", "All is well at West.");
+        assertThat(feed.next().getFirst().getData()).contains("id=\"verdict\"", "All is well at West.");
     }
 
     private SiteWatch watch(String label) {

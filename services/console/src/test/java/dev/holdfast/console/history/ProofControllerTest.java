@@ -3,7 +3,6 @@ package dev.holdfast.console.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.core.backup.Proof;
@@ -14,12 +13,11 @@ import dev.holdfast.core.event.Position;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.backup.BackupLedger;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ProofRoutesTest {
+class ProofControllerTest {
 
     private final Reading reading = SampleReadings.well();
 
@@ -42,12 +40,9 @@ class ProofRoutesTest {
     }
 
     private String page(Map<String, String> parameters) {
-        Response answer = new ProofRoutes("clinic", this::ledger, () -> reading)
-                .routes()
-                .getFirst()
-                .answer()
-                .apply(new Request("/proofs", parameters, SampleReadings.visitor(Role.LOOK)));
-        return new String(((Response.Content) answer).body(), StandardCharsets.UTF_8);
+        return new ProofController(SampleReadings.CONFIG, this::ledger, () -> reading)
+                .proofs(new Request("/proofs", parameters, SampleReadings.visitor(Role.LOOK)))
+                .body();
     }
 
     @Test

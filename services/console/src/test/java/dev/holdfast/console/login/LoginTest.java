@@ -5,15 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.console.http.Client;
 import dev.holdfast.console.http.Client.Answer;
-import dev.holdfast.console.http.Endpoint;
+import dev.holdfast.console.http.EventStreams;
 import dev.holdfast.console.http.Link;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
+import dev.holdfast.console.http.Request;
+import dev.holdfast.console.http.Responses;
 import dev.holdfast.console.http.Server;
 import dev.holdfast.console.http.StateFolder;
+import dev.holdfast.console.http.TestServer;
+import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.RequestAttribute;
+import io.micronaut.http.sse.Event;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -33,20 +45,45 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 
-class LoginGateTest {
+class LoginTest {
 
     private static final String PASSWORD = "right-password";
     private static final String REACHED = "reached the cluster";
-    private static final List<Route> ROUTES = List.of(
-            Route.get(
-                    "/",
-                    request -> Response.html("'" + request.visitor().name() + "' may "
-                            + request.visitor().role())),
-            Route.get("/stream", _ -> new Response.Stream(List::of)),
-            Route.get("/act", _ -> Response.html("question")),
-            Route.post(
-                    "/act", request -> Response.html(request.visitor().connect().user())));
+
+    /** Pages that show who asks. */
+    @Controller(produces = MediaType.ALL, consumes = MediaType.ALL)
+    @Requires(bean = LoginTest.class)
+    @ExecuteOn(TaskExecutors.BLOCKING)
+    static final class Sample {
+
+        private final EventStreams streams;
+
+        Sample(EventStreams streams) {
+            this.streams = streams;
+        }
+
+        @Get
+        HttpResponse<String> who(@RequestAttribute Request request) {
+            return Responses.html("'" + request.visitor().name() + "' may " + request.visitor().role());
+        }
+
+        @Get(uri = "/stream", produces = MediaType.TEXT_EVENT_STREAM)
+        Publisher<Event<String>> stream(@RequestAttribute Request request) {
+            return streams.open(List::of, request.visitor());
+        }
+
+        @Get("/act")
+        HttpResponse<String> ask() {
+            return Responses.html("question");
+        }
+
+        @Post("/act")
+        HttpResponse<String> act(@RequestAttribute Request request) {
+            return Responses.html(request.visitor().connect().user());
+        }
+    }
 
     @TempDir
     Path folder;
@@ -95,8 +132,8 @@ class LoginGateTest {
             waits.add(wait);
             now = now.plus(wait);
         });
-        server = Server.bind(Endpoint.of("127.0.0.1:0", List.of()), Optional.empty())
-                .serve("clinic", ROUTES, new LoginGate("clinic", way, sessions, attempts, ROUTES));
+        server = Server.bind(TestServer.LOOPBACK, Optional.empty(), this, SampleReadings.CONFIG)
+                .serve(way, sessions, attempts);
         Map<String, String> cookies = browser == null ? Map.of() : browser.cookies();
         browser = new Client(server.port());
         cookies.forEach((name, value) -> browser.cookies().put(name.replaceFirst("\\d+$", "" + server.port()), value));
@@ -278,7 +315,7 @@ class LoginGateTest {
         assertThat(browser.get("/").status()).isEqualTo(303);
     }
 
-    /** A stream that goes on sends a few bytes each second. */
+    /** Of a stream that goes on, the reading times out. */
     private static void assertEnds(Socket stream) throws IOException {
         assertThat(stream.getInputStream().readNBytes(50)).hasSizeLessThan(50);
     }

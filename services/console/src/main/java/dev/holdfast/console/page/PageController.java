@@ -4,23 +4,35 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.history.Moment;
 import dev.holdfast.console.history.Past;
+import dev.holdfast.console.http.EventStreams;
+import dev.holdfast.console.http.Feed;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
-import dev.holdfast.console.http.Templates;
+import dev.holdfast.console.http.Responses;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.Notice;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.RequestAttribute;
+import io.micronaut.http.sse.Event;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import org.reactivestreams.Publisher;
 
 /** The pages of one cluster, and their stream. */
-public final class Pages {
+@Controller(produces = MediaType.ALL)
+@Requires(bean = Past.class)
+@ExecuteOn(TaskExecutors.BLOCKING)
+public final class PageController {
 
     /** Streams that ask within the same period share what was worked out for the first of them. */
     private static final long PERIOD_MILLIS = 200;
@@ -30,6 +42,7 @@ public final class Pages {
     private final Readings readings;
     private final Past past;
     private final Acts acts;
+    private final EventStreams streams;
     private Shared shared;
 
     private record Shared(long period, Situation situation, Map<View, Screen> screens) {}
@@ -37,22 +50,41 @@ public final class Pages {
     /** All that a screen depends on beside the cluster. Without access control only the token tells people apart. */
     private record View(Address address, String name, Role role, String token) {}
 
-    public Pages(ClusterConfig cluster, Readings readings, Past past, Acts acts) {
+    public PageController(ClusterConfig cluster, Readings readings, Past past, Acts acts, EventStreams streams) {
         this.cluster = cluster.name();
         this.notices = Notice.ofAccess(cluster).stream().toList();
         this.readings = readings;
         this.past = past;
         this.acts = acts;
+        this.streams = streams;
     }
 
-    public List<Route> routes() {
-        return Stream.concat(
-                        Address.PATHS.stream().map(path -> Route.get(path, request -> page(path, request))),
-                        Stream.of(Route.get("/stream", this::stream)))
-                .toList();
+    @Get
+    HttpResponse<String> overview(@RequestAttribute Request request) {
+        return page("/", "overview", request);
     }
 
-    private Response page(String path, Request request) {
+    @Get("/guest")
+    HttpResponse<String> guest(@RequestAttribute Request request) {
+        return page("/guest", "guest", request);
+    }
+
+    @Get("/node")
+    HttpResponse<String> node(@RequestAttribute Request request) {
+        return page("/node", "node", request);
+    }
+
+    @Get(uris = {"/guests", "/copies", "/events"})
+    HttpResponse<String> list(@RequestAttribute Request request) {
+        return page(request.path().replaceFirst("/$", ""), "list", request);
+    }
+
+    @Get(uri = "/stream", produces = MediaType.TEXT_EVENT_STREAM)
+    Publisher<Event<String>> stream(@RequestAttribute Request request) {
+        return streams.open(updates(request), request.visitor());
+    }
+
+    private HttpResponse<String> page(String path, String template, Request request) {
         Address address = Address.of(path, request);
         Moment moment = address.at() == null ? null : past.at(address.scope().at());
         Reading reading = readings.now();
@@ -65,16 +97,10 @@ public final class Pages {
                 moment == null ? address.stream() : null,
                 path.equals("/guest") ? "/guests" : path,
                 address.at());
-        String template = switch (path) {
-            case "/" -> "overview";
-            case "/guest" -> "guest";
-            case "/node" -> "node";
-            default -> "list";
-        };
         Map<String, Object> parameters =
                 Map.of("frame", frame, "address", address, "screen", screen, "notices", notices);
-        return Response.html(
-                isMissing(address, situation) ? 404 : 200, Templates.render("page/" + template + ".jte", parameters));
+        return Responses.page("page/" + template + ".jte", parameters)
+                .status(isMissing(address, situation) ? 404 : 200);
     }
 
     private static String title(Address address, Situation situation) {
@@ -92,20 +118,21 @@ public final class Pages {
                 };
     }
 
-    private Response stream(Request request) {
+    /** What the stream of that request sends. */
+    public Feed updates(Request request) {
         Address address = Address.of(request.parameter("of").orElse("/"), request);
         if (address.at() != null) {
             throw Failure.badInput("The past has no updates. Leave out at.");
         }
         Visitor visitor = request.visitor();
         View view = new View(address, visitor.name(), visitor.role(), visitor.token());
-        return new Response.Stream(new Updates(() -> {
+        return new Updates(() -> {
             Shared now = shared();
             return now.screens()
                     .computeIfAbsent(
                             view,
                             _ -> new Sections(address, new Buttons(acts, now.situation(), visitor), past).screen(null));
-        }));
+        });
     }
 
     private synchronized Shared shared() {

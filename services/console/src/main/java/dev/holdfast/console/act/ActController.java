@@ -2,15 +2,23 @@ package dev.holdfast.console.act;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
-import dev.holdfast.console.http.Templates;
+import dev.holdfast.console.http.Responses;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.page.Frame;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.RequestAttribute;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +26,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The three steps of an act: the question, the form that is posted, and the page of the answer. */
-final class ActRoutes {
+@Controller(produces = MediaType.ALL, consumes = MediaType.ALL)
+@Requires(bean = Acts.class)
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class ActController {
 
     private static final int DRAFTS = 64;
     private static final int BAD_FORM = 400;
@@ -32,19 +43,15 @@ final class ActRoutes {
     /** What was typed, by session and command, for "Ask again". */
     private final Recent<Typed> drafts = new Recent<>(DRAFTS);
 
-    ActRoutes(ClusterConfig cluster, Readings readings, Outbox outbox, Names names) {
+    ActController(ClusterConfig cluster, Readings readings, Acts acts) {
         this.cluster = cluster;
         this.readings = readings;
-        this.outbox = outbox;
-        this.names = names;
+        this.outbox = acts.outbox();
+        this.names = acts.names();
     }
 
-    List<Route> all() {
-        return List.of(
-                Route.get("/act", this::ask), Route.post("/act", this::send), Route.get("/act/answer", this::answer));
-    }
-
-    private Response ask(Request request) {
+    @Get("/act")
+    HttpResponse<String> ask(@RequestAttribute Request request) {
         Intent intent = Intent.of(request);
         Visitor visitor = request.visitor();
         Reading reading = readings.now();
@@ -55,7 +62,8 @@ final class ActRoutes {
         });
     }
 
-    private Response send(Request request) {
+    @Post("/act")
+    HttpResponse<String> send(@RequestAttribute Request request) {
         Form form = Form.of(request);
         Intent intent = form.intent();
         Visitor visitor = request.visitor();
@@ -100,11 +108,12 @@ final class ActRoutes {
             }
             names.remember(visitor, command.who());
             outbox.send(visitor, command);
-            return new Response.Redirect(intent.answer(form.id()));
+            return Responses.seeOther(intent.answer(form.id()));
         });
     }
 
-    private Response answer(Request request) {
+    @Get("/act/answer")
+    HttpResponse<String> answer(@RequestAttribute Request request) {
         Intent intent = Intent.of(request);
         String id = Form.idOf(request)
                 .orElseThrow(() -> Failure.badInput("This link names no command. See the page Events."));
@@ -114,7 +123,7 @@ final class ActRoutes {
     }
 
     /** What is shown in the place of a question, and of sending its form. */
-    private Optional<Response> obstacle(Intent intent, String id, Visitor visitor, Reading reading) {
+    private Optional<HttpResponse<String>> obstacle(Intent intent, String id, Visitor visitor, Reading reading) {
         if (!intent.isOpenTo(visitor.role())) {
             return Optional.of(notSent(
                     FORBIDDEN,
@@ -125,7 +134,7 @@ final class ActRoutes {
                     ""));
         }
         if (outbox.isTaken(id) || new Answers(intent, id, reading).isAnswered()) {
-            return Optional.of(new Response.Redirect(intent.answer(id)));
+            return Optional.of(Responses.seeOther(intent.answer(id)));
         }
         return AvailableActions.isCurrent(reading)
                 ? Optional.empty()
@@ -143,7 +152,7 @@ final class ActRoutes {
                 intent, id, cluster.clusterId(), reading.at(), Questions.seen(intent, reading.overview()), typed);
     }
 
-    private Response question(
+    private HttpResponse<String> question(
             int status, Form form, Visitor visitor, Reading reading, List<String> first, Map<String, String> errors) {
         String person = names.of(visitor);
         Question question = Questions.about(form.intent(), reading, person).masked(reading.secrets()::masked);
@@ -151,18 +160,15 @@ final class ActRoutes {
         new AttentionQuestions(reading.overview().state(), form.intent().subject())
                 .others(person)
                 .forEach(notice -> notices.add(reading.secrets().masked(notice)));
-        return Response.html(
-                question.isPossible() ? status : CONFLICT,
-                Templates.render(
+        Frame frame = new Frame(cluster.name(), question.title(), visitor);
+        return Responses.page(
                         "act/question.jte",
-                        Map.of(
-                                "frame",
-                                new Frame(cluster.name(), question.title(), visitor),
-                                "page",
-                                QuestionPage.of(question, notices, form, errors))));
+                        Map.of("frame", frame, "page", QuestionPage.of(question, notices, form, errors)))
+                .status(question.isPossible() ? status : CONFLICT);
     }
 
-    private Response notSent(int status, Intent intent, Visitor visitor, String title, String reason, String again) {
+    private HttpResponse<String> notSent(
+            int status, Intent intent, Visitor visitor, String title, String reason, String again) {
         return show(
                 status,
                 new AnswerPage(title, "bad", List.of(reason, "Nothing was sent now."), false, again),
@@ -170,19 +176,18 @@ final class ActRoutes {
                 visitor);
     }
 
-    private Response show(int status, AnswerPage page, Intent intent, Visitor visitor) {
-        Response.Content html = Response.html(
-                status,
-                Templates.render(
+    private HttpResponse<String> show(int status, AnswerPage page, Intent intent, Visitor visitor) {
+        MutableHttpResponse<String> html = Responses.page(
                         "act/answer.jte",
                         Map.of(
                                 "frame", new Frame(cluster.name(), page.title(), visitor),
                                 "page", page,
                                 "asked", intent.toString(),
                                 "subject", intent.subject().toString(),
-                                "back", intent.page())));
+                                "back", intent.page()))
+                .status(status);
         // A longer wait leaves time to read the page and to reach its links by keyboard.
         String seconds = page.tone().isEmpty() ? "1" : "10";
-        return page.waits() ? new Response.Content(status, html.type(), html.body(), Map.of("Refresh", seconds)) : html;
+        return page.waits() ? html.header("Refresh", seconds) : html;
     }
 }

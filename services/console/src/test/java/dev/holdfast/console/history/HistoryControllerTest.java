@@ -8,7 +8,6 @@ import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
 import dev.holdfast.simulator.scenario.Action;
@@ -17,6 +16,7 @@ import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.journal.WhyAnswer;
 import dev.holdfast.view.receipt.ReceiptFiles;
 import dev.holdfast.view.receipt.ReceiptSecrets;
+import io.micronaut.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HistoryRoutesTest {
+class HistoryControllerTest {
 
     private static final String SECRET = "marked-secret";
 
@@ -85,7 +85,7 @@ class HistoryRoutesTest {
                     .why(Instant.MAX, why -> WhyAnswer.of(why, String.valueOf(fencing), false))
                     .lines();
         }
-        List<String> lines = printed.stream().map(HistoryRoutesTest::text).toList();
+        List<String> lines = printed.stream().map(HistoryControllerTest::text).toList();
 
         assertThat(lines).anyMatch(line -> line.startsWith("evidence")).anyMatch(line -> line.startsWith("proven"));
         assertThat(text(body("/why", "decision=" + fencing, "part=1"))).contains(lines);
@@ -104,15 +104,15 @@ class HistoryRoutesTest {
         String style = page.substring(page.indexOf("<style>") + "<style>".length(), page.indexOf("</style>"));
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(style.getBytes(UTF_8));
 
-        Response.Content receipt = get("/receipt", "event=" + failover.number(), "download=1");
+        HttpResponse<String> receipt = get("/receipt", "event=" + failover.number(), "download=1");
 
-        assertThat(receipt.body()).isEqualTo(Files.readAllBytes(file));
-        assertThat(receipt.headers().get("Content-Security-Policy"))
+        assertThat(receipt.body()).isEqualTo(page);
+        assertThat(receipt.header("Content-Security-Policy"))
                 .contains(
                         "default-src 'none'",
                         "style-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
                 .doesNotContain("script-src");
-        assertThat(receipt.headers().get("Content-Disposition")).startsWith("attachment");
+        assertThat(receipt.header("Content-Disposition")).startsWith("attachment");
     }
 
     @Test
@@ -211,17 +211,19 @@ class HistoryRoutesTest {
     }
 
     private static String body(String path, String... parameters) {
-        return new String(get(path, parameters).body(), UTF_8);
+        return get(path, parameters).body();
     }
 
-    private static Response.Content get(String path, String... parameters) {
+    private static HttpResponse<String> get(String path, String... parameters) {
         Map<String, String> query = Arrays.stream(parameters)
                 .collect(Collectors.toMap(each -> each.split("=")[0], each -> each.split("=")[1]));
-        return (Response.Content) cluster.past.routes().stream()
-                .filter(route -> route.path().equals(path))
-                .findFirst()
-                .orElseThrow()
-                .answer()
-                .apply(new Request(path, query, null));
+        HistoryController controller = new HistoryController(cluster.past);
+        Request request = new Request(path, query, null);
+        return switch (path) {
+            case "/why" -> controller.why(request);
+            case "/outages" -> controller.outages(request);
+            case "/receipt" -> controller.receipt(request);
+            default -> controller.timeline(request);
+        };
     }
 }

@@ -6,14 +6,20 @@ import dev.holdfast.audit.why.Why;
 import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
-import dev.holdfast.console.http.Response;
-import dev.holdfast.console.http.Route;
-import dev.holdfast.console.http.Templates;
+import dev.holdfast.console.http.Responses;
 import dev.holdfast.console.page.Frame;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.WhyAnswer;
 import dev.holdfast.view.receipt.ReceiptPage;
 import dev.holdfast.view.receipt.ReceiptSecrets;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.RequestAttribute;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -27,39 +33,33 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The pages of the past. With {@code part=1} an answer is a part of another page. */
-final class HistoryRoutes {
+@Controller(produces = MediaType.ALL)
+@Requires(bean = JournalPast.class)
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class HistoryController {
 
     static final int OUTAGES_ON_A_PAGE = 20;
-
-    private static final String RECEIPT_POLICY = policyFor(ReceiptPage.style());
 
     private final String cluster;
     private final JournalPast past;
 
-    HistoryRoutes(String cluster, JournalPast past) {
-        this.cluster = cluster;
+    HistoryController(JournalPast past) {
+        this.cluster = past.cluster();
         this.past = past;
     }
 
-    List<Route> routes() {
-        return List.of(
-                Route.get("/why", this::why),
-                Route.get("/outages", this::outages),
-                Route.get("/receipt", this::receipt),
-                Route.get("/timeline", this::timeline));
-    }
-
-    private Response why(Request request) {
+    @Get("/why")
+    HttpResponse<String> why(@RequestAttribute Request request) {
         if (request.parameter("part").isEmpty()) {
             return page("history/whyPage.jte", "Why", request, explained(request, false));
         }
         try {
-            return html("history/whyAnswer.jte", explained(request, true));
+            return Responses.page("history/whyAnswer.jte", explained(request, true));
         } catch (Failure failure) {
             // htmx does not show an answer that has the status of an error.
             String again =
                     Link.to("/why", "decision", request.parameter("decision").orElse(null));
-            return html("history/whyFailed.jte", Map.of("message", failure.getMessage(), "again", again));
+            return Responses.page("history/whyFailed.jte", Map.of("message", failure.getMessage(), "again", again));
         }
     }
 
@@ -79,9 +79,10 @@ final class HistoryRoutes {
         return past.ask(source -> source.history(note -> {}).why(Instant.MAX, question));
     }
 
-    private Response outages(Request request) {
+    @Get("/outages")
+    HttpResponse<String> outages(@RequestAttribute Request request) {
         if (request.parameter("part").isPresent()) {
-            return html("history/outages.jte", Map.of("outages", past.outages(scope(request))));
+            return Responses.page("history/outages.jte", Map.of("outages", past.outages(scope(request))));
         }
         String guest = request.parameter("guest").orElse(null);
         long before = number(request, "before").orElse(Long.MAX_VALUE);
@@ -98,8 +99,9 @@ final class HistoryRoutes {
                 Map.of("outages", new OutageList(guest, rows, ""), "older", older));
     }
 
-    private Response timeline(Request request) {
-        return html("history/timeline.jte", Map.of("timeline", past.timeline(scope(request))));
+    @Get("/timeline")
+    HttpResponse<String> timeline(@RequestAttribute Request request) {
+        return Responses.page("history/timeline.jte", Map.of("timeline", past.timeline(scope(request))));
     }
 
     private static Scope scope(Request request) {
@@ -109,7 +111,8 @@ final class HistoryRoutes {
                 .orElseGet(() -> Scope.of("/", null, request));
     }
 
-    private Response receipt(Request request) {
+    @Get("/receipt")
+    HttpResponse<String> receipt(@RequestAttribute Request request) {
         String subject = number(request, "event")
                 .map(String::valueOf)
                 .or(() -> request.parameter("guest"))
@@ -118,17 +121,8 @@ final class HistoryRoutes {
                 .orElseThrow(
                         () -> Failure.badInput("No finished outage found for '" + subject + "'. /outages lists them."));
         Secrets secrets = past.ask(source -> ReceiptSecrets.of(source.history(note -> {}), receipt));
-        String disposition = request.parameter("download").isPresent() ? "attachment" : "inline";
-        return new Response.Content(
-                200,
-                "text/html; charset=utf-8",
-                ReceiptPage.of(receipt, cluster, ZoneId.systemDefault(), secrets)
-                        .getBytes(StandardCharsets.UTF_8),
-                Map.of(
-                        "Content-Security-Policy",
-                        RECEIPT_POLICY,
-                        "Content-Disposition",
-                        disposition + "; filename=\"outage-" + receipt.number() + ".html\""));
+        String page = ReceiptPage.of(receipt, cluster, ZoneId.systemDefault(), secrets);
+        return document(request, "outage-" + receipt.number(), page, ReceiptPage.style());
     }
 
     private static Optional<Long> number(Request request, String name) {
@@ -140,20 +134,21 @@ final class HistoryRoutes {
         });
     }
 
-    private Response page(String template, String title, Request request, Map<String, Object> parameters) {
+    private HttpResponse<String> page(String template, String title, Request request, Map<String, Object> parameters) {
         Map<String, Object> all = new HashMap<>(parameters);
         all.put("frame", new Frame(cluster, title, request.visitor(), null, request.path(), null));
-        return html(template, all);
-    }
-
-    private static Response html(String template, Map<String, Object> parameters) {
-        return Response.html(Templates.render(template, parameters));
+        return Responses.page(template, all);
     }
 
     /** A page that is a file of its own may use its own style and nothing else. */
-    static String policyFor(String style) {
-        return "default-src 'none'; style-src 'sha256-" + sha256(style)
-                + "'; img-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
+    static HttpResponse<String> document(Request request, String name, String page, String style) {
+        String disposition = request.parameter("download").isPresent() ? "attachment" : "inline";
+        return Responses.html(page)
+                .header(
+                        "Content-Security-Policy",
+                        "default-src 'none'; style-src 'sha256-" + sha256(style)
+                                + "'; img-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'")
+                .header("Content-Disposition", disposition + "; filename=\"" + name + ".html\"");
     }
 
     private static String sha256(String text) {
