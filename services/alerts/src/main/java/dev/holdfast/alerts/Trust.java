@@ -1,17 +1,13 @@
 package dev.holdfast.alerts;
 
+import dev.holdfast.cluster.security.TrustedCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /** TLS with a receiver whose certificate comes from an authority of the site's own. */
 final class Trust {
@@ -25,19 +21,8 @@ final class Trust {
      */
     static SSLSocketFactory only(Path caFile) {
         try (InputStream in = Files.newInputStream(caFile)) {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                trusted.setCertificateEntry("authority-" + trusted.size(), each);
-            }
-            if (trusted.size() == 0) {
-                throw new CertificateException("no certificate");
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
+            return TrustedCertificates.only(CertificateFactory.getInstance("X.509").generateCertificates(in))
+                    .getSocketFactory();
         } catch (IOException | GeneralSecurityException unusable) {
             throw new UnusableReceivers("caFile = '" + caFile + "' must be a readable file of certificates (PEM)");
         }

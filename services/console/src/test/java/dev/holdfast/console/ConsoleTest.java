@@ -8,7 +8,7 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.console.http.Client;
 import dev.holdfast.console.http.Endpoint;
-import dev.holdfast.console.http.SelfSigned;
+import dev.holdfast.console.http.ServerCertificate;
 import dev.holdfast.console.http.StateFolder;
 import dev.holdfast.console.login.LoginMethod;
 import dev.holdfast.view.Failure;
@@ -46,7 +46,7 @@ class ConsoleTest {
                         endpoint,
                         endpoint.isLoopback()
                                 ? Optional.empty()
-                                : Optional.of(SelfSigned.keptIn(state, endpoint.names())),
+                                : Optional.of(ServerCertificate.selfSigned(state, endpoint.names())),
                         state));
     }
 

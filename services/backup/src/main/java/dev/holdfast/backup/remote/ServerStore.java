@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.remote.HttpRequests.Request;
+import dev.holdfast.cluster.security.Pem;
+import dev.holdfast.cluster.security.TrustedCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -58,7 +60,9 @@ final class ServerStore implements TargetStore {
     }
 
     private static SSLContext trust(Target target) throws GeneralSecurityException, IOException {
-        return target.certificate() == null ? SSLContext.getDefault() : Certificates.trusting(target.certificate());
+        return target.certificate() == null
+                ? SSLContext.getDefault()
+                : TrustedCertificates.only(Pem.certificates(target.certificate()));
     }
 
     @Override

@@ -2,15 +2,14 @@ package dev.holdfast.backup.remote;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Pem;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -139,12 +138,14 @@ public final class TargetFile {
             if (value == null) {
                 return null;
             }
-            return Certificates.in(value.contains("-----BEGIN") ? value : TargetYaml.text(file.resolveSibling(value)));
+            // Without anything else that the text holds, such as a private key.
+            return Pem.encode(Pem.certificates(
+                    value.contains("-----BEGIN") ? value : TargetYaml.text(file.resolveSibling(value))));
         } catch (BackupException unreadable) {
             throw yaml.mistake(
                     "certificate",
                     "names no readable PEM file. A path that does not begin with / starts at this file's folder");
-        } catch (GeneralSecurityException | InvalidPathException unusable) {
+        } catch (IllegalArgumentException unusable) {
             throw yaml.mistake(
                     "certificate",
                     "holds no certificate. Give the path of a PEM file, or its text from -----BEGIN CERTIFICATE");

@@ -6,7 +6,6 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.console.Console;
 import dev.holdfast.console.http.Endpoint;
-import dev.holdfast.console.http.SelfSigned;
 import dev.holdfast.console.http.ServerCertificate;
 import dev.holdfast.console.http.StateFolder;
 import dev.holdfast.view.ExitCode;
@@ -110,7 +109,7 @@ public final class ConsoleCommand extends Verb implements TopCommand {
         StateFolder folder = new StateFolder(Optional.ofNullable(state)
                 .orElseGet(() -> sites == null ? data().resolve(STATE) : Path.of(sites + ".state")));
         Optional<ServerCertificate> shown = selfSigned
-                ? Optional.of(SelfSigned.keptIn(folder, endpoint.names()))
+                ? Optional.of(ServerCertificate.selfSigned(folder, endpoint.names()))
                 : Optional.ofNullable(certificate).map(file -> new ServerCertificate(file, key));
         return new Console.Options(endpoint, shown, folder);
     }

@@ -2,26 +2,20 @@ package dev.holdfast.cluster.security;
 
 import dev.holdfast.messaging.security.AccessList;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
@@ -35,8 +29,6 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * Signs certificates: the authority of a cluster, whose key stays in one cluster folder, or the issuer of a node, whose key is the
@@ -50,9 +42,7 @@ public final class Authority {
     private static final Duration OWN_VALID = Duration.ofDays(20 * 365);
     /** Clocks of machines differ: a new certificate is valid on each of them. */
     private static final Duration BEFORE = Duration.ofHours(1);
-    private static final String CURVE = "secp256r1";
     private static final String ED25519 = "Ed25519";
-    private static final int SERIAL_BITS = 120;
 
     private final PrivateKey key;
     private final X509Certificate certificate;
@@ -64,13 +54,13 @@ public final class Authority {
 
     /** A new one, of no file yet. @param subject as in RFC 2253 */
     static Authority create(String subject) throws IOException {
-        KeyPair pair = newPair();
+        KeyPair pair = Certificates.newPair();
         X500Principal name = new X500Principal(subject);
         Instant now = Instant.now();
-        JcaX509v3CertificateBuilder builder = builder(name, subject, pair.getPublic(), now.minus(BEFORE), now.plus(OWN_VALID));
+        JcaX509v3CertificateBuilder builder = Certificates.builder(name, subject, pair.getPublic(), now.minus(BEFORE), now.plus(OWN_VALID));
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(1));
         builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
-        return new Authority(pair.getPrivate(), Pem.certificates(sign(builder, pair.getPrivate())).getFirst());
+        return new Authority(pair.getPrivate(), Pem.certificates(Certificates.sign(builder, pair.getPrivate())).getFirst());
     }
 
     /**
@@ -84,7 +74,7 @@ public final class Authority {
             for (X509Certificate each : Pem.certificates(certificates)) {
                 PrivateKey read = KeyFactory.getInstance(each.getPublicKey().getAlgorithm())
                         .generatePrivate(new PKCS8EncodedKeySpec(encoded));
-                if (arePair(read, each.getPublicKey())) {
+                if (Certificates.arePair(read, each.getPublicKey())) {
                     return Optional.of(new Authority(read, each));
                 }
             }
@@ -92,16 +82,6 @@ public final class Authority {
         } catch (GeneralSecurityException | IllegalArgumentException unusable) {
             throw new IOException(key + " contains no valid private key of a certificate authority: " + unusable.getMessage(), unusable);
         }
-    }
-
-    private static boolean arePair(PrivateKey secret, PublicKey open) throws GeneralSecurityException {
-        Signature signature = Signature.getInstance(algorithmOf(secret));
-        signature.initSign(secret);
-        signature.update(open.getEncoded());
-        byte[] signed = signature.sign();
-        signature.initVerify(open);
-        signature.update(open.getEncoded());
-        return signature.verify(signed);
     }
 
     /**
@@ -123,11 +103,7 @@ public final class Authority {
     }
 
     public String certificatePem() throws IOException {
-        try {
-            return Pem.encode(Pem.CERTIFICATE, certificate.getEncoded());
-        } catch (GeneralSecurityException impossible) {
-            throw unable(impossible);
-        }
+        return Pem.encode(List.of(certificate));
     }
 
     String keyPem() {
@@ -154,9 +130,9 @@ public final class Authority {
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
             GeneralSubtree[] permitted = {new GeneralSubtree(holder.names().getFirst())};
             builder.addExtension(Extension.nameConstraints, true, new NameConstraints(permitted, null));
-            return sign(builder, key);
+            return Certificates.sign(builder, key);
         } catch (GeneralSecurityException impossible) {
-            throw unable(impossible);
+            throw Certificates.unable(impossible);
         }
     }
 
@@ -168,7 +144,7 @@ public final class Authority {
     }
 
     public String issue(Holder holder, Instant begin, Instant end) throws IOException {
-        KeyPair pair = newPair();
+        KeyPair pair = Certificates.newPair();
         JcaX509v3CertificateBuilder builder = builder(holder, pair.getPublic(), begin, end);
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
@@ -176,48 +152,15 @@ public final class Authority {
         builder.addExtension(
                 Extension.extendedKeyUsage, false,
                 holder.isServer() ? new ExtendedKeyUsage(both) : new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth));
-        return Pem.encode(Pem.PRIVATE_KEY, pair.getPrivate().getEncoded()) + sign(builder, key);
-    }
-
-    private static KeyPair newPair() throws IOException {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec(CURVE));
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException impossible) {
-            throw unable(impossible);
-        }
+        return Pem.encode(Pem.PRIVATE_KEY, pair.getPrivate().getEncoded()) + Certificates.sign(builder, key);
     }
 
     private JcaX509v3CertificateBuilder builder(Holder holder, PublicKey open, Instant begin, Instant end) throws IOException {
-        JcaX509v3CertificateBuilder builder = builder(certificate.getSubjectX500Principal(), holder.subject(), open, begin, end);
+        JcaX509v3CertificateBuilder builder = Certificates.builder(certificate.getSubjectX500Principal(), holder.subject(), open, begin, end);
         if (!holder.names().isEmpty()) {
             builder.addExtension(
                     Extension.subjectAlternativeName, false, new GeneralNames(holder.names().toArray(GeneralName[]::new)));
         }
         return builder;
-    }
-
-    private static JcaX509v3CertificateBuilder builder(
-            X500Principal issuer, String subject, PublicKey open, Instant begin, Instant end) {
-        return new JcaX509v3CertificateBuilder(
-                issuer, new BigInteger(SERIAL_BITS, new SecureRandom()), Date.from(begin), Date.from(end),
-                new X500Principal(subject), open);
-    }
-
-    private static String sign(JcaX509v3CertificateBuilder builder, PrivateKey by) throws IOException {
-        try {
-            return Pem.encode(Pem.CERTIFICATE, builder.build(new JcaContentSignerBuilder(algorithmOf(by)).build(by)).getEncoded());
-        } catch (OperatorCreationException impossible) {
-            throw unable(impossible);
-        }
-    }
-
-    private static String algorithmOf(PrivateKey key) {
-        return key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : ED25519;
-    }
-
-    private static IOException unable(Exception impossible) {
-        return new IOException("this JDK cannot create certificates: " + impossible.getMessage(), impossible);
     }
 }

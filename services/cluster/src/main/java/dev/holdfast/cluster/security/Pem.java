@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Text around binary objects (RFC 7468). */
-final class Pem {
+public final class Pem {
 
     static final String PRIVATE_KEY = "PRIVATE KEY";
     static final String CERTIFICATE = "CERTIFICATE";
@@ -27,8 +27,20 @@ final class Pem {
                 + "\n-----END " + label + "-----\n";
     }
 
+    public static String encode(List<X509Certificate> certificates) {
+        StringBuilder text = new StringBuilder();
+        try {
+            for (X509Certificate each : certificates) {
+                text.append(encode(CERTIFICATE, each.getEncoded()));
+            }
+        } catch (CertificateException damaged) {
+            throw new IllegalArgumentException(damaged.getMessage(), damaged);
+        }
+        return text.toString();
+    }
+
     /** In their order. @throws IllegalArgumentException if there is none, or one is damaged */
-    static List<X509Certificate> certificates(String text) {
+    public static List<X509Certificate> certificates(String text) {
         decode(text, CERTIFICATE);
         List<X509Certificate> found = new ArrayList<>();
         Matcher each = objects(text, CERTIFICATE);

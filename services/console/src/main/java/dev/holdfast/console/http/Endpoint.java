@@ -83,7 +83,7 @@ public record Endpoint(InetSocketAddress address, List<String> names) {
     }
 
     /** Empty if the name is no IP address. */
-    static Optional<InetAddress> literal(String name) {
+    private static Optional<InetAddress> literal(String name) {
         try {
             return Optional.of(InetAddress.ofLiteral(name));
         } catch (IllegalArgumentException noAddress) {

@@ -1,6 +1,11 @@
 package dev.holdfast.console.http;
 
+import dev.holdfast.cluster.security.Pem;
+import dev.holdfast.cluster.security.PemIdentity;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -8,8 +13,11 @@ import java.security.MessageDigest;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -21,6 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class ServerCertificate {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerCertificate.class);
+    private static final Duration SELF_SIGNED_FOR = Duration.ofDays(10 * 365);
 
     private final Path certificateFile;
     private final Path keyFile;
@@ -32,7 +41,24 @@ public final class ServerCertificate {
         this.certificateFile = certificateFile;
         this.keyFile = keyFile;
         this.modified = modified();
-        this.identity = PemIdentity.read(certificateFile, keyFile);
+        this.identity = read();
+    }
+
+    /** For those who have none. It is made once for these names, so that people compare its fingerprint only once. */
+    public static ServerCertificate selfSigned(StateFolder state, List<String> names) {
+        Path file = state.keep("self-signed.pem", () -> {
+            Instant begin = Instant.now().minus(Duration.ofDays(1));
+            List<String> hosts = Stream.concat(names.stream(), Stream.of("127.0.0.1"))
+                    .distinct()
+                    .toList();
+            try {
+                return PemIdentity.selfSigned("CN=Holdfast console", hosts, begin, begin.plus(SELF_SIGNED_FOR))
+                        .pem();
+            } catch (IOException impossible) {
+                throw new UncheckedIOException(impossible);
+            }
+        });
+        return new ServerCertificate(file, file);
     }
 
     /** SHA-256, as browsers show it. */
@@ -65,12 +91,42 @@ public final class ServerCertificate {
         if (!now.equals(modified)) {
             modified = now;
             try {
-                identity = PemIdentity.read(certificateFile, keyFile);
+                identity = read();
             } catch (Failure halfReplaced) {
                 LOG.warn("The old certificate stays in use: {}", halfReplaced.getMessage());
             }
         }
         return identity;
+    }
+
+    private PemIdentity read() {
+        PemIdentity read = new PemIdentity(chain(), key());
+        if (!read.isPair()) {
+            throw Failure.badInput("--key " + keyFile + ": this is not the key of the first certificate in "
+                    + certificateFile + ". With certbot, use fullchain.pem and privkey.pem of the same folder");
+        }
+        return read;
+    }
+
+    private List<X509Certificate> chain() {
+        try {
+            return Pem.certificates(StateFolder.text(certificateFile));
+        } catch (IOException unreadable) {
+            throw Failure.badInput("--certificate " + certificateFile + " cannot be read: " + Reason.of(unreadable));
+        } catch (IllegalArgumentException unusable) {
+            throw Failure.badInput("--certificate " + certificateFile + ": it holds no certificate, or a damaged one. "
+                    + "It must be a PEM file with a line BEGIN CERTIFICATE");
+        }
+    }
+
+    private PrivateKey key() {
+        try {
+            return PemIdentity.keyIn(StateFolder.text(keyFile))
+                    .orElseThrow(() -> Failure.badInput("--key " + keyFile + ": it holds no usable key. It must be a "
+                            + "PEM file with a private RSA or EC key that has no passphrase"));
+        } catch (IOException unreadable) {
+            throw Failure.badInput("--key " + keyFile + " cannot be read: " + Reason.of(unreadable));
+        }
     }
 
     private final class Keys extends X509ExtendedKeyManager {

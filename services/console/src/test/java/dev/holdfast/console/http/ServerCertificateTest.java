@@ -3,6 +3,9 @@ package dev.holdfast.console.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.cluster.security.Pem;
+import dev.holdfast.cluster.security.PemIdentity;
+import dev.holdfast.cluster.security.TrustedCertificates;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -15,7 +18,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Instant;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -45,18 +46,17 @@ class ServerCertificateTest {
     @Test
     void aSelfSignedCertificateIsMadeOnceAndOnlyItsOwnerReadsIt() throws Exception {
         StateFolder state = new StateFolder(folder.resolve("state"));
-        ServerCertificate made = SelfSigned.keptIn(state, List.of("console.example", "[::1]"));
+        ServerCertificate made = ServerCertificate.selfSigned(state, List.of("console.example", "[::1]"));
         Path file = state.root().resolve("self-signed.pem");
 
-        assertThat(SelfSigned.keptIn(state, List.of()).fingerprint()).isEqualTo(made.fingerprint());
+        assertThat(ServerCertificate.selfSigned(state, List.of()).fingerprint()).isEqualTo(made.fingerprint());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-        assertThat(PemIdentity.read(file, file)
-                        .chain()
+        assertThat(Pem.certificates(Files.readString(file))
                         .getFirst()
                         .getSubjectAlternativeNames()
                         .toString())
-                .contains("console.example", "127.0.0.1");
+                .contains("[2, console.example]", "[7, 0:0:0:0:0:0:0:1]", "[7, 127.0.0.1]");
     }
 
     @Test
@@ -66,7 +66,7 @@ class ServerCertificateTest {
         write("EC", true, certificate, key);
         try (Server server = Server.bind(TestServer.LOOPBACK, Optional.of(new ServerCertificate(certificate, key)))) {
             String login = TestServer.serve(server, folder);
-            Certificate old = PemIdentity.read(certificate, key).chain().getFirst();
+            Certificate old = Pem.certificates(Files.readString(certificate)).getFirst();
             assertThat(ask(server, login, old)).contains("__Host-holdfast-session-8443=", "; Secure");
 
             Files.writeString(key, "half written");
@@ -74,7 +74,7 @@ class ServerCertificateTest {
             assertThat(ask(server, login, old)).contains("303");
 
             write("RSA", true, certificate, key);
-            assertThat(ask(server, login, PemIdentity.read(certificate, key).chain().getFirst()))
+            assertThat(ask(server, login, Pem.certificates(Files.readString(certificate)).getFirst()))
                     .contains("303");
         }
     }
@@ -89,7 +89,8 @@ class ServerCertificateTest {
         Files.writeString(key, text.replace("\n", "\r\n"), StandardCharsets.UTF_16);
 
         assertThat(text).contains(label);
-        assertThat(PemIdentity.read(certificate, key).key().getAlgorithm()).isEqualTo(kind);
+        assertThat(PemIdentity.keyIn(text).orElseThrow().getAlgorithm()).isEqualTo(kind);
+        assertThat(new ServerCertificate(certificate, key).fingerprint()).isNotEmpty();
     }
 
     @Test
@@ -142,13 +143,7 @@ class ServerCertificateTest {
 
     /** The head of the answer, to a client that trusts only this certificate. */
     private static String ask(Server server, String target, Certificate trusted) throws Exception {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        store.setCertificateEntry("console", trusted);
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        SSLContext context = TrustedCertificates.only(List.of(trusted));
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream()

@@ -1,21 +1,23 @@
 package dev.holdfast.setup.pairing;
 
+import dev.holdfast.cluster.security.PemIdentity;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
-import java.util.Date;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.net.ssl.KeyManagerFactory;
@@ -23,14 +25,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
-import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * Mutual TLS 1.3 from a code. HKDF turns the code into one Ed25519 key for each side, and each side accepts only the other's public
@@ -43,7 +40,7 @@ final class CodeTls {
     private static final String ALGORITHM = "Ed25519";
     private static final String PROTOCOL = "TLSv1.3";
     /** The clocks are not compared yet, so dates must not matter (RFC 5280, 4.1.2.5). */
-    private static final Date NO_END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
+    private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
 
     private final SSLContext context;
     private final Side side;
@@ -54,7 +51,7 @@ final class CodeTls {
             context = SSLContext.getInstance(PROTOCOL);
             TrustManager trust = new PinnedKey(publicKey(seed(code, other)).getEncoded());
             context.init(keys(seed(code, side)).getKeyManagers(), new TrustManager[] {trust}, null);
-        } catch (GeneralSecurityException | IOException | OperatorCreationException missing) {
+        } catch (GeneralSecurityException | IOException missing) {
             throw Failure.failed("this Java runtime has no TLS 1.3 with Ed25519: " + missing.getMessage(), missing);
         }
     }
@@ -88,15 +85,13 @@ final class CodeTls {
         return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new Ed25519PrivateKeyParameters(seed).generatePublicKey());
     }
 
-    private static KeyManagerFactory keys(byte[] seed) throws GeneralSecurityException, IOException, OperatorCreationException {
+    private static KeyManagerFactory keys(byte[] seed) throws GeneralSecurityException, IOException {
         PrivateKey key = KeyFactory.getInstance(ALGORITHM).generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed));
-        X500Name name = new X500Name("CN=holdfast join");
-        X509Certificate certificate = new JcaX509CertificateConverter().getCertificate(
-                new X509v3CertificateBuilder(name, BigInteger.ONE, new Date(0), NO_END, name, publicKey(seed))
-                        .build(new JcaContentSignerBuilder(ALGORITHM).build(key)));
+        PublicKey open = KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(publicKey(seed).getEncoded()));
+        PemIdentity own = PemIdentity.selfSigned("CN=holdfast join", new KeyPair(open, key), Instant.EPOCH, NO_END);
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
-        store.setKeyEntry("own", key, new char[0], new X509Certificate[] {certificate});
+        store.setKeyEntry("own", key, new char[0], own.chain().toArray(X509Certificate[]::new));
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, new char[0]);
         return keys;
