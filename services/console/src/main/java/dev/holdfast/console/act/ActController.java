@@ -6,6 +6,7 @@ import dev.holdfast.console.http.Responses;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
+import dev.holdfast.console.live.Recent;
 import dev.holdfast.console.page.Frame;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
@@ -41,7 +42,7 @@ final class ActController {
     private final Outbox outbox;
     private final Names names;
     /** What was typed, by session and command, for "Ask again". */
-    private final Recent<Typed> drafts = new Recent<>(DRAFTS);
+    private final Recent<String, Typed> drafts = new Recent<>(DRAFTS);
 
     ActController(ClusterConfig cluster, Readings readings, Acts acts) {
         this.cluster = cluster;

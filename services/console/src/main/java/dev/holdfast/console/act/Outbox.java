@@ -1,6 +1,7 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.console.http.Visitor;
+import dev.holdfast.console.live.Recent;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
@@ -41,7 +42,7 @@ final class Outbox {
     record NotWritten(String reason) implements Status {}
 
     private final Map<String, Sending> sending = new HashMap<>();
-    private final Recent<Status> ended = new Recent<>(REMEMBERED);
+    private final Recent<String, Status> ended = new Recent<>(REMEMBERED);
     private final Sender sender;
     private final Executor threads;
 

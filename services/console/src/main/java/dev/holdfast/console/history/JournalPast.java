@@ -9,6 +9,7 @@ import dev.holdfast.console.history.Follower.Followed;
 import dev.holdfast.console.history.OutageList.Row;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
+import dev.holdfast.console.live.Recent;
 import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.state.Aliases;
@@ -51,9 +52,9 @@ public final class JournalPast implements Past, AutoCloseable {
     private final FoldQueue queue;
     private final Follower hour;
     private final Follower day;
-    private final Newest<List<Object>, Moment> moments = new Newest<>(KEPT_MOMENTS);
-    private final Newest<String, Aside<List<Row>>> olderOutages = new Newest<>(KEPT_LISTS);
-    private final Newest<Long, Aside<Lanes>> outageLanes = new Newest<>(KEPT_OUTAGE_LANES);
+    private final Recent<List<Object>, Moment> moments = new Recent<>(KEPT_MOMENTS);
+    private final Recent<String, Aside<List<Row>>> olderOutages = new Recent<>(KEPT_LISTS);
+    private final Recent<Long, Aside<Lanes>> outageLanes = new Recent<>(KEPT_OUTAGE_LANES);
 
     JournalPast(
             String cluster,
@@ -107,7 +108,7 @@ public final class JournalPast implements Past, AutoCloseable {
         }
         // A new decision may be the first one after the moment.
         List<Object> key = List.of(moment, News.newestNumber(reading));
-        Moment kept = moments.get(key);
+        Moment kept = moments.get(key).orElse(null);
         if (kept != null) {
             return kept;
         }
