@@ -1,4 +1,5 @@
 @import dev.holdfast.console.http.Link
+@import dev.holdfast.console.page.Sentence
 @import dev.holdfast.view.journal.WhyAnswer
 @import dev.holdfast.cluster.security.Secrets
 @param WhyAnswer answer
@@ -12,7 +13,7 @@
 <p>This is about the guest. <a href="${Link.to("/why", "node", explanation.subject())}">A node has the same name.</a></p>
 @endif
 @if(explanation.decision() != null)
-<p><b>${secrets.masked(explanation.decision().decision().event().summary())}</b></p>
+<p class="note">@template.page.sentence(sentence = Sentence.of(explanation.decision().decision().event(), secrets))</p>
 <dl class="why-facts">
 @for(var fact : answer.facts())
 <dt>${fact.name()}</dt><dd>${secrets.masked(fact.text())}</dd>
@@ -33,7 +34,7 @@
 @for(var told : explanation.chain())
 <li><span class="dim">${WhyAnswer.time(told)}
 <a href="${Link.to("/why", "decision", told.decision().sequence())}"><span class="vh">decision </span>${told.decision().sequence()}</a>
-${told.decision().cause().rule().name()}</span> ${secrets.masked(told.decision().event().summary())}</li>
+${told.decision().cause().rule().name()}</span> @template.page.sentence(sentence = Sentence.of(told.decision().event(), secrets))</li>
 @endfor
 </ol>
 </details>

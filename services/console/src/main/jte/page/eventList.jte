@@ -19,10 +19,10 @@
         <time datetime="${row.at().toString()}">${Times.time(row.at())}
           ${Times.otherDay(row.at(), situation.at())}</time>
         @if(row.decision() == null)
-          <p class="note"><b>${row.subject()}</b>${row.text()}</p>
+          <p class="note">@template.page.sentence(sentence = row.sentence())</p>
         @else
           <details>
-            <summary class="note"><b>${row.subject()}</b>${row.text()} <span class="why">why?</span></summary>
+            <summary class="note">@template.page.sentence(sentence = row.sentence(), hasWhy = true)</summary>
             @template.history.why(decision = row.decision())
           </details>
         @endif

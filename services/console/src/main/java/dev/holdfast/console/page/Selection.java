@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Which guests, events and troubles a page lists, and in which order. */
 record Selection(Address address, Situation situation) {
@@ -72,8 +73,9 @@ record Selection(Address address, Situation situation) {
                         situation.state().storage().names(), situation.reading().events());
         if (guest == null && node == null && !search.isEmpty()) {
             // A search in the text as it is stored would tell a secret letter by letter.
-            wanted = event ->
-                    address.finds(Times.inSeconds(event.summary())) && address.finds(situation.masked(event.summary()));
+            wanted = event -> Stream.of(Times.inSeconds(event.summary()), situation.masked(event.summary()))
+                    .map(summary -> summary + "\n" + Sentence.of(event.entity(), summary).text())
+                    .allMatch(address::finds);
         }
         return situation.reading().events().stream()
                 .filter(event -> address.isList() || isNews(event))

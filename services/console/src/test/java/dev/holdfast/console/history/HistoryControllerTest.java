@@ -85,11 +85,11 @@ class HistoryControllerTest {
                     .why(Instant.MAX, why -> WhyAnswer.of(why, String.valueOf(fencing), false))
                     .lines();
         }
-        List<String> lines = printed.stream().map(HistoryControllerTest::text).toList();
+        List<String> lines = printed.stream().map(HistoryControllerTest::words).toList();
 
         assertThat(lines).anyMatch(line -> line.startsWith("evidence")).anyMatch(line -> line.startsWith("proven"));
-        assertThat(text(body("/why", "decision=" + fencing, "part=1"))).contains(lines);
-        assertThat(text(body("/why", "decision=" + fencing))).contains(lines);
+        assertThat(words(body("/why", "decision=" + fencing, "part=1"))).contains(lines);
+        assertThat(words(body("/why", "decision=" + fencing))).contains(lines);
         assertThat(body("/why", "decision=" + fencing, "part=1")).doesNotContain("<html");
     }
 
@@ -208,6 +208,11 @@ class HistoryControllerTest {
                 .replace("&#39;", "'")
                 .replaceAll("\\s+", " ")
                 .strip();
+    }
+
+    /** A page has a new line, or "is to", where the command has a colon. */
+    private static String words(String html) {
+        return text(html).replaceAll(" is to |[: ]", "");
     }
 
     private static String body(String path, String... parameters) {

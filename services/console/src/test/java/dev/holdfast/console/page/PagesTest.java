@@ -214,7 +214,7 @@ class PagesTest {
         assertThatThrownBy(() -> site.get("/guests", "page", "0")).hasMessageContaining("page=0");
         assertThatThrownBy(() -> site.get("/guests", "show", "x")).hasMessageContaining("Use all, trouble");
         assertThatThrownBy(() -> site.get("/guest")).hasMessageContaining("/guest?name=NAME");
-        assertThatThrownBy(() -> site.get("/stream", "of", "/act")).hasMessageContaining("of=/act");
+        assertThatThrownBy(() -> site.stream("of", "/act")).hasMessageContaining("of=/act");
         assertThat(site.get("/node", "name", "x").code()).isEqualTo(404);
     }
 
