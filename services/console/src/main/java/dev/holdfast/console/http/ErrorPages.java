@@ -16,6 +16,7 @@ import io.micronaut.http.exceptions.HttpStatusException;
 import io.micronaut.http.server.exceptions.NotAllowedException;
 import io.micronaut.http.server.exceptions.NotFoundException;
 import io.micronaut.web.router.Router;
+import java.io.EOFException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,7 @@ final class ErrorPages {
             case HttpStatusException other -> new Refusal(other.getStatus().getCode(), other.getMessage());
             case ContentLengthExceededException _ ->
                 new Refusal(413, "The form is larger than " + Call.MOST_BODY_BYTES / 1024 + " KiB. Shorten your text.");
+            case EOFException _ -> new Refusal(400, "The connection ended in the middle of the form.");
             default -> {
                 LOG.error("{} failed", request.getPath(), failed);
                 yield new Refusal(500, "The console met an unexpected error. Its log has the details.");
