@@ -20,7 +20,7 @@
       <p class="hint" data-field="reason">${row.reason()}</p>
     @endif
     @if(facts != null && !row.isCurrent())
-      <p class="hint last" data-field="last">Old, last known: ${facts.sentence()}</p>
+      <p class="hint last" data-field="last">Old, last known:<br>${facts.sentence()}</p>
     @elseif(facts != null && !facts.advice().isEmpty())
       <p class="hint" data-field="advice">To do: ${facts.advice()}</p>
     @endif

@@ -60,7 +60,7 @@ class SiteWatchTest {
 
         assertThat(row().age()).isEqualTo(time);
         assertThat(table())
-                .contains("Not reached since 02:14.", "The process has ended.", "Old, last known: " + WELL, "were ")
+                .contains("Not reached since 02:14.", "The process has ended.", "Old, last known:<br>" + WELL, "were ")
                 .doesNotContain("i ok", ">answer<");
     }
 
