@@ -13,7 +13,9 @@
 <p>This is about the guest. <a href="${Link.to("/why", "node", explanation.subject())}">A node has the same name.</a></p>
 @endif
 @if(explanation.decision() != null)
+@if(!isPart)
 <p class="note">@template.page.sentence(sentence = Sentence.of(explanation.decision().decision().event(), secrets))</p>
+@endif
 <dl class="why-facts">
 @for(var fact : answer.facts())
 <dt>${fact.name()}</dt><dd>${secrets.masked(fact.text())}</dd>
