@@ -1,5 +1,7 @@
 package dev.holdfast.console.http;
 
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
 import io.micronaut.http.sse.Event;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -23,7 +25,7 @@ public final class EventStreams {
     private final Semaphore free = new Semaphore(MOST_STREAMS);
 
     /** @throws Refusal if too many are open */
-    public Publisher<Event<String>> open(Feed feed, Visitor visitor) {
+    public HttpResponse<Publisher<Event<String>>> open(Feed feed, Visitor visitor) {
         if (free.availablePermits() == 0) {
             throw new Refusal(503, MOST_STREAMS + " pages are open, which is the limit. Close some.");
         }
@@ -34,8 +36,9 @@ public final class EventStreams {
                 .concatMap(_ -> Flux.fromIterable(feed.next()), 0)
                 .doOnError(bug -> LOG.error("A stream failed", bug));
         // Counted from the subscription, since the answer to a HEAD has none.
-        return Flux.defer(() -> free.tryAcquire()
+        Publisher<Event<String>> counted = Flux.defer(() -> free.tryAcquire()
                 ? events.startWith(RETRY).doFinally(_ -> free.release())
                 : Flux.just(RETRY));
+        return HttpResponse.ok(counted).contentType(MediaType.TEXT_EVENT_STREAM_TYPE);
     }
 }

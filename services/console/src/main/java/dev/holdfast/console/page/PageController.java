@@ -80,7 +80,7 @@ public final class PageController {
     }
 
     @Get(uri = "/stream", produces = MediaType.TEXT_EVENT_STREAM)
-    Publisher<Event<String>> stream(@RequestAttribute Request request) {
+    HttpResponse<Publisher<Event<String>>> stream(@RequestAttribute Request request) {
         return streams.open(updates(request), request.visitor());
     }
 

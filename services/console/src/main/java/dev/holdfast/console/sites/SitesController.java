@@ -38,7 +38,7 @@ final class SitesController {
     }
 
     @Get(uri = "/stream", produces = MediaType.TEXT_EVENT_STREAM)
-    Publisher<Event<String>> stream(@RequestAttribute Request request) {
+    HttpResponse<Publisher<Event<String>>> stream(@RequestAttribute Request request) {
         return streams.open(new SitesFeed(sites::now, System::nanoTime), request.visitor());
     }
 }

@@ -97,14 +97,15 @@ class ServerTest {
         }
 
         @Get(uri = "/stream/{kind}", produces = MediaType.TEXT_EVENT_STREAM)
-        Publisher<Event<String>> stream(String kind, @RequestAttribute Request request) {
+        HttpResponse<Publisher<Event<String>>> stream(String kind, @RequestAttribute Request request) {
             List<Event<String>> events = switch (kind) {
                 case "lines" -> List.of(Feed.event("changed", "one\rtwo\r\n\nthree"));
                 case "flood" -> List.of(Feed.event("changed", "x".repeat(8 << 20)));
                 default -> List.of();
             };
-            return Flux.from(streams.open(() -> events, request.visitor()))
-                    .doFinally(_ -> seen.ended().release());
+            HttpResponse<Publisher<Event<String>>> stream = streams.open(() -> events, request.visitor());
+            return stream.toMutableResponse()
+                    .body(Flux.from(stream.body()).doFinally(_ -> seen.ended().release()));
         }
 
         @Post("/act")
@@ -159,6 +160,13 @@ class ServerTest {
                 .containsEntry("referrer-policy", "no-referrer")
                 .containsEntry("cache-control", "no-store")
                 .doesNotContainKey("access-control-allow-origin");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*/*", "text/html", "application/json", "text/event-stream"})
+    void pagesAndErrorsAreHtmlWhateverIsAccepted(String accepted) {
+        assertThat(client.get("/long", "Accept: " + accepted).body()).isEqualTo(LONG_PAGE);
+        assertThat(client.get("/nowhere", "Accept: " + accepted).body()).contains("<html", "There is no such page.");
     }
 
     @Test
@@ -314,9 +322,10 @@ class ServerTest {
         assertThat(client.get(path).status()).isEqualTo(404);
     }
 
-    @Test
-    void everyLineOfAnEventIsDataAndAStreamIsNotCompressed() throws Exception {
-        try (Socket socket = client.open("GET", "/stream/lines", "", "Accept-Encoding: gzip")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"text/event-stream", "*/*", "text/html", "application/json"})
+    void everyLineOfAnEventIsDataAndAStreamIsNotCompressed(String accepted) throws Exception {
+        try (Socket socket = client.open("GET", "/stream/lines", "", "Accept-Encoding: gzip", "Accept: " + accepted)) {
             assertThat(Client.readUntil(socket, "three\n\n"))
                     .contains("text/event-stream", "retry: 1000\n")
                     .endsWith("event: changed\ndata: one\ndata: two\ndata: \ndata: three\n\n");

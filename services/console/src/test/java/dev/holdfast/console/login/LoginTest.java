@@ -70,7 +70,7 @@ class LoginTest {
         }
 
         @Get(uri = "/stream", produces = MediaType.TEXT_EVENT_STREAM)
-        Publisher<Event<String>> stream(@RequestAttribute Request request) {
+        HttpResponse<Publisher<Event<String>>> stream(@RequestAttribute Request request) {
             return streams.open(List::of, request.visitor());
         }
 
