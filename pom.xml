@@ -51,13 +51,18 @@
     <kafka.version>4.3.1</kafka.version>
     <avro.version>1.12.2</avro.version>
     <micronaut.version>5.0.2</micronaut.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jackson.version>2.23.0</jackson.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.8</logback.version>
+    <log4j.version>2.26.1</log4j.version>
     <picocli.version>4.7.7</picocli.version>
     <hsqldb.version>2.7.4</hsqldb.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>4.0.0</mariadb.version>
     <snakeyaml.version>3.2</snakeyaml.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <jte.version>3.2.5</jte.version>
     <htmx.version>2.0.10</htmx.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -82,14 +87,12 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <!-- Before Micronaut's: the first that names a version counts. -->
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-bom</artifactId>
-        <version>${micrometer.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
+      <!-- Before Micronaut's: the first that names a version counts. -->
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>${slf4j.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-bom</artifactId><version>${log4j.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency>
         <groupId>io.micronaut.platform</groupId>
         <artifactId>micronaut-platform</artifactId>
@@ -143,6 +146,8 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></dependency>
       <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId><version>${hsqldb.version}</version></dependency>
       <dependency>
@@ -254,7 +259,7 @@
           <artifactId>maven-checkstyle-plugin</artifactId>
           <version>3.6.0</version>
           <dependencies>
-            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.4.0</version></dependency>
+            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.5.0</version></dependency>
           </dependencies>
           <configuration>
             <configLocation>infra/lint/checkstyle.xml</configLocation>
