@@ -34,6 +34,7 @@
     <module>services/alerts</module>
     <module>services/backup</module>
     <module>services/node</module>
+    <module>infra/confluent-client</module>
     <module>services/operations</module>
     <module>services/setup</module>
     <module>services/console</module>
@@ -63,6 +64,7 @@
     <mariadb.version>4.0.0</mariadb.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <flink-registry.version>2.3.0</flink-registry.version>
     <jte.version>3.2.5</jte.version>
     <htmx.version>2.0.10</htmx.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -129,6 +131,7 @@
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>confluent-client</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency>
@@ -159,6 +162,7 @@
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.apache.flink</groupId><artifactId>flink-sql-avro-confluent-registry</artifactId><version>${flink-registry.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
@@ -216,6 +220,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>

@@ -16,6 +16,10 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId></dependency>
     <dependency>
       <!-- A real schema registry to start and to kill. -->
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-operations</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId><version>${project.version}</version>
       <type>test-jar</type><scope>test</scope>
     </dependency>
@@ -60,7 +64,7 @@
             <!-- SchemaRegistryIT fetches a real registry as RegistryClientIT does, into the same folder. -->
             <maven.home>${maven.home}</maven.home>
             <maven.mode>offline=${settings.offline}</maven.mode>
-            <registry.folder>${project.basedir}/../services/messaging/target</registry.folder>
+            <registry.folder>${project.basedir}/../services/operations/target</registry.folder>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -19,6 +19,7 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-backup</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-fencing</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-alerts</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>confluent-client</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId><version>${project.version}</version>
@@ -35,10 +36,23 @@
   <build>
     <plugins>
       <plugin>
-        <!-- A small cluster, for the tests of the command line. -->
+        <!-- A small cluster and a real registry, for the tests of other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- RegistryClientIT fetches a real registry, 158 MB, with the Maven that runs it. -->
+            <maven.home>${maven.home}</maven.home>
+            <!-- With other text around it, because failsafe takes no Boolean. -->
+            <maven.mode>offline=${settings.offline}</maven.mode>
+            <registry.folder>${project.build.directory}</registry.folder>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

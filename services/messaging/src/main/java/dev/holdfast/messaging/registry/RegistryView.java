@@ -1,5 +1,7 @@
 package dev.holdfast.messaging.registry;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.schemas.PublishedSchema;
 import dev.holdfast.schemas.SchemaCatalogue;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  */
 public final class RegistryView {
 
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
     private static final String READ_ONLY =
             "this registry is read-only: the schemas of a release of Holdfast are built into it";
 
@@ -163,10 +166,10 @@ public final class RegistryView {
     }
 
     private static Answer error(int status, int code, String message) {
-        return new Answer(status, Json.of(Map.of("error_code", code, "message", message)));
+        return new Answer(status, JSON.valueToTree(Map.of("error_code", code, "message", message)).toString());
     }
 
     private static Answer ok(Object body) {
-        return new Answer(200, Json.of(body));
+        return new Answer(200, JSON.valueToTree(body).toString());
     }
 }

@@ -1,5 +1,2 @@
-/**
- * Schemas as the outside asks for them: a read-only view in the Confluent paths that every node serves, and the client
- * of a real registry for clusters that have one. Neither is on the way of a failover.
- */
+/** The read-only view of the schemas that every node serves, in the paths of Confluent's registry. */
 package dev.holdfast.messaging.registry;

@@ -140,6 +140,6 @@ class RegistryViewTest {
     }
 
     private static String asking(String schema) {
-        return Json.of(Map.of("schema", schema));
+        return new ObjectMapper().valueToTree(Map.of("schema", schema)).toString();
     }
 }

@@ -2,10 +2,7 @@ package dev.holdfast.node.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.SchemaIds;
-import dev.holdfast.messaging.registry.RegistryAccess;
-import dev.holdfast.messaging.registry.RegistryClient;
 import dev.holdfast.messaging.registry.RegistryView;
 import dev.holdfast.schemas.SchemaCatalogue;
 import io.micronaut.context.ApplicationContext;
@@ -45,14 +42,6 @@ class RegistryEndpointTest {
     @AfterAll
     static void end() {
         context.close();
-    }
-
-    @Test
-    void aClientLooksUpTheIdOfEverySchema() {
-        try (RegistryClient registry = new RegistryClient(node, RegistryAccess.OPEN)) {
-            assertThat(registry.lookUp(CATALOGUE, 1).schemas())
-                    .isEqualTo(RegisteredSchemas.byContent(CATALOGUE, 1).schemas());
-        }
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.messaging.registry.RegistryAccess;
+import dev.holdfast.operations.registry.RegistryAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

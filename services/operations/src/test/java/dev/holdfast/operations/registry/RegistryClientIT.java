@@ -1,4 +1,4 @@
-package dev.holdfast.messaging.registry;
+package dev.holdfast.operations.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,10 +13,12 @@ import dev.holdfast.encoding.RegisteredSchemas.RegisteredSchema;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.apache.avro.Schema;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client against a real registry. Skipped only where the registry cannot be fetched. */
+/** Confluent's client against a real registry. Skipped only where the registry cannot be fetched. */
 @Tag("long")
 class RegistryClientIT {
 
@@ -55,7 +57,14 @@ class RegistryClientIT {
         assertThat(registered.schemas()).hasSizeGreaterThanOrEqualTo(TopicCatalogue.ALL.size());
         for (RegisteredSchema one : registered.schemas()) {
             Schema known = CATALOGUE.byId(one.derivedId()).orElseThrow().schema();
-            assertThat(new Schema.Parser().parse(client.schema(one.id()))).isEqualTo(known);
+            assertThat(new Schema.Parser().parse(fromRegistry(one.id()))).isEqualTo(known);
+        }
+    }
+
+    /** The client that registered it would answer from its cache. */
+    private static String fromRegistry(int id) {
+        try (RegistryClient other = new RegistryClient(registry.url(), RegistryAccess.OPEN)) {
+            return other.schema(id);
         }
     }
 
@@ -75,7 +84,7 @@ class RegistryClientIT {
         Codecs given = new Codecs(SchemaIds.given(CATALOGUE, registered));
         byte[] value = given.of(TopicCatalogue.FENCE_REPORTS).encode(report);
         int id = ByteBuffer.wrap(value).getInt(1);
-        assertThat(new Schema.Parser().parse(client.schema(id)).getName()).isEqualTo("FenceReportsValue");
+        assertThat(new Schema.Parser().parse(fromRegistry(id)).getName()).isEqualTo("FenceReportsValue");
         byte[] derived = Codecs.derivingIds().of(TopicCatalogue.FENCE_REPORTS).encode(report);
         for (byte[] bytes : new byte[][] {value, derived}) {
             assertThat(given.of(TopicCatalogue.FENCE_REPORTS).decode(bytes))
@@ -108,6 +117,12 @@ class RegistryClientIT {
             assertThatThrownBy(() -> other.lookUp(CATALOGUE, 1))
                     .isInstanceOf(RegistryException.class)
                     .hasMessageContaining("unable to find valid certification path");
+
+            URI otherName = URI.create(secured.url().toString().replace("127.0.0.1", "localhost"));
+            assertThatThrownBy(() -> new RegistryClient(otherName, RegistryAccess.read(settings)).lookUp(CATALOGUE, 1))
+                    .hasMessageContaining("localhost found");
+            Files.writeString(settings, "schema.registry.ssl.endpoint.identification.algorithm=none", StandardOpenOption.APPEND);
+            assertThat(new RegistryClient(otherName, RegistryAccess.read(settings)).lookUp(CATALOGUE, 1).schemas()).isNotEmpty();
         }
     }
 

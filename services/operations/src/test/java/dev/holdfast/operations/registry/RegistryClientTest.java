@@ -1,4 +1,4 @@
-package dev.holdfast.messaging.registry;
+package dev.holdfast.operations.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,9 +13,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryClientTest {
 
@@ -50,6 +54,39 @@ class RegistryClientTest {
                     .hasMessageStartingWith("schema registry " + registry.url()
                             + ": cannot set compatibility of node.heartbeats-value: not today");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {408, 429, 503})
+    void aRegistryThatIsBusyAtEveryFifthRequestGetsAllSchemas(int status) throws IOException {
+        try (PlayedRegistry registry = PlayedRegistry.refusingEveryFifth(status);
+                RegistryClient client = withoutPauses(registry)) {
+            assertThat(client.register(CATALOGUE, 1).schemas())
+                    .extracting(RegisteredSchema::id)
+                    .containsExactlyElementsOf(IntStream.range(100, 100 + schemas()).boxed().toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 6", "500, 6", "401, 1", "409, 1"})
+    void onlyABusyRegistryIsAskedAgainAndNotForEver(int status, int requests) throws IOException {
+        try (PlayedRegistry registry = PlayedRegistry.refusing(status);
+                RegistryClient client = withoutPauses(registry)) {
+            assertThatThrownBy(() -> client.register(CATALOGUE, 1)).hasMessageEndingWith("not today; error code: " + status);
+            assertThat(registry.requests()).isEqualTo(requests);
+        }
+    }
+
+    @Test
+    void anAnswerWithoutAnIdIsRefused() throws IOException {
+        try (PlayedRegistry registry = PlayedRegistry.giving(_ -> 0);
+                RegistryClient client = withoutPauses(registry)) {
+            assertThatThrownBy(() -> client.register(CATALOGUE, 1)).hasMessageEndingWith("has no id for node.heartbeats-value");
+        }
+    }
+
+    private static RegistryClient withoutPauses(PlayedRegistry registry) {
+        return new RegistryClient(registry.url(), RegistryAccess.OPEN, Duration.ofSeconds(10), Duration.ZERO);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.holdfast.messaging.registry;
+package dev.holdfast.operations.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -91,7 +91,7 @@ class UnansweredRequestTest {
     }
 
     private RegistryClient client() {
-        return new RegistryClient(url(), RegistryAccess.OPEN, Duration.ofMillis(300));
+        return new RegistryClient(url(), RegistryAccess.OPEN, Duration.ofMillis(300), Duration.ZERO);
     }
 
     private URI url() {
