@@ -20,10 +20,6 @@
       <type>test-jar</type><scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId><version>${project.version}</version>
-      <type>test-jar</type><scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- Its package is installed by a test. -->
       <groupId>dev.holdfast</groupId><artifactId>holdfast-debian</artifactId><version>${project.version}</version>
       <type>pom</type><scope>test</scope>

@@ -35,31 +35,5 @@
       <!-- Who may do what lives with the rest of the infrastructure and in no second place. -->
       <resource><directory>${project.basedir}/../../infra</directory><includes><include>acls.yaml</include></includes></resource>
     </resources>
-    <plugins>
-      <plugin>
-        <!-- The real registry of the tests is used by the end-to-end tests too. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/RealRegistry.class</include></includes></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- RegistryClientIT fetches a real registry, 158 MB, with the Maven that runs it. -->
-            <maven.home>${maven.home}</maven.home>
-            <!-- With other text around it, because failsafe takes no Boolean. -->
-            <maven.mode>offline=${settings.offline}</maven.mode>
-            <registry.folder>${project.build.directory}</registry.folder>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 </project>
