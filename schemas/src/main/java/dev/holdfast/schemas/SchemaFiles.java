@@ -73,7 +73,7 @@ final class SchemaFiles {
             }
         }
         whole.path("fields").forEach(field ->
-                ((ObjectNode) field).set("type", writtenOut(field.get("type"), defined)));
+                ((ObjectNode) field).remove(FieldProperties.NAMES).set("type", writtenOut(field.get("type"), defined)));
         return whole;
     }
 
@@ -86,7 +86,7 @@ final class SchemaFiles {
         return files.computeIfAbsent(name, SchemaFiles::read);
     }
 
-    private static ObjectNode read(String name) {
+    static ObjectNode read(String name) {
         String text = resource("avro/" + name + ".avsc")
                 .orElseThrow(() -> new IllegalArgumentException("no schema file " + name + ".avsc"));
         try {

@@ -145,8 +145,8 @@ class GuestSpecFileTest {
                         + " with '-'",
                 "guest.yaml:2: command[1] '${volumes}' uses the unknown placeholder ${volumes}; there are ${guest}"
                         + " ${volume} ${address} ${port} ${node} ${epoch} ${java} ${holdfast.lib}",
-                "guest.yaml:3: prot is not a known field. Did you mean port? Known fields: name, command, environment,"
-                        + " volume, address, interface, user, group, memory, cpus, machine, port, probe, restart,"
+                "guest.yaml:3: prot is not a known field. Did you mean port? Known fields: name, command, machine,"
+                        + " user, group, memory, cpus, environment, volume, address, interface, port, probe, restart,"
                         + " replication, maxDataLoss, requestedState,"
                         + " nodes, stopGrace, drill, backup, storedAs",
                 "guest.yaml:4: port 'many' must be a whole number",
@@ -154,8 +154,8 @@ class GuestSpecFileTest {
                 "guest.yaml:7: probe.url 'hsqldb:hsql' must begin with 'jdbc:'",
                 "guest.yaml:8: probe.interval '5' must be a whole number and a unit, ms, s, m or h, for example 500ms"
                         + " or 5s",
-                "guest.yaml:9: probe.querry is not a known field. Did you mean query? Known fields: kind, interval,"
-                        + " timeout, failuresBeforeDown, startWithin, url, user, password, query",
+                "guest.yaml:9: probe.querry is not a known field. Did you mean query? Known fields: kind, url, user,"
+                        + " password, query, interval, timeout, failuresBeforeDown, startWithin",
                 "guest.yaml:11: replication.interval '10 ms' must be 1 s to 24 h",
                 "guest.yaml:12: replication.keep '0' must be 1 to 100",
                 "guest.yaml:13: requestedState 'running' must be started or stopped or disabled or ignored",

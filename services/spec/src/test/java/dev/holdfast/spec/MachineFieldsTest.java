@@ -42,7 +42,7 @@ class MachineFieldsTest {
         GuestSpec spec = accepted(MACHINE + "  disks: [{file: system.raw}]\n  freeze: false\n");
 
         assertThat(spec.machine().freeze()).isFalse();
-        assertThat(MachineText.fields(spec.machine())).containsEntry("freeze", false);
+        assertThat(GuestSpecText.yaml(spec)).contains("freeze: false");
     }
 
     @Test

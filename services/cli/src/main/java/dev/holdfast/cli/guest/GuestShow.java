@@ -2,11 +2,11 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.spec.GuestSpecText;
+import dev.holdfast.spec.MaskedSpec;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Span;

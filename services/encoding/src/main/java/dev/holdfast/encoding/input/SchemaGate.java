@@ -1,7 +1,5 @@
 package dev.holdfast.encoding.input;
 
-import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceCheck;
@@ -25,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses a record about alerts, claims, backups, power fencing, the watchdog or the gap of the log that a foreign client wrote before
+ * Refuses a record about guests, alerts, claims, backups, power fencing, the watchdog or the gap of the log that a foreign client wrote before
  * its schema was in force. What follows from it could not be written, and the decision maker would stop. The refusal becomes part of
  * the journal's line.
  */
@@ -76,17 +74,8 @@ public final class SchemaGate {
             case FenceCheck _ -> true;
             case ReplicaReport.DeletionReport _, ReplicaReport.DiskSizes _ -> true;
             case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _ -> true;
-            case GuestSpecChange change ->
-                change.spec().backup() != null || change.spec().storedAs() != null || hasNewFields(change.spec());
+            case GuestSpecChange _ -> true;
             default -> body instanceof BackupReport;
         };
-    }
-
-    private static boolean hasNewFields(GuestSpec spec) {
-        RestartPolicy usual = RestartPolicy.DEFAULT;
-        return spec.restart().onShutdown() != usual.onShutdown()
-                || !spec.restart().retryError().equals(usual.retryError())
-                || spec.replication().hookTimeout() != null
-                || spec.machine() != null && !spec.machine().freeze();
     }
 }

@@ -2,13 +2,13 @@ package dev.holdfast.node.endpoint;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
-import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.host.process.AccountLookup;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.SearchPath;
+import dev.holdfast.spec.MaskedSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,61 +3,26 @@ package dev.holdfast.operations.guest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.schemas.FieldProperties.TakesEffect;
+import dev.holdfast.spec.GuestKey;
 import dev.holdfast.spec.GuestSpecText;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What becomes of each field of the guest's file when it is changed while the guest runs. */
 public final class NextStart {
 
-    /** When a change counts. */
-    public enum Effect {
-        /** The cluster decides by it, or the node follows it on the log. */
-        AT_ONCE,
-        /** The node knows it from the order that started the guest. */
-        NEXT_START,
-        REFUSED
-    }
-
-    /** By the names in the file. The entries of a list have no number here. */
-    public static final Map<String, Effect> FIELDS = table(Map.of(
-            Effect.AT_ONCE,
-            """
-            requestedState maxDataLoss drill machine.disks.size
-            probe.kind probe.path probe.leastStatus probe.mostStatus probe.url probe.user probe.password probe.query
-            probe.command probe.interval probe.timeout probe.failuresBeforeDown probe.startWithin
-            restart.maxRestarts restart.window restart.backOff restart.maxBackOff restart.maxRelocations
-            restart.relocationWindow restart.onShutdown restart.retryError
-            replication.targets replication.keepDivergent
-            nodes.allowed nodes.preferred nodes.failback nodes.leaveUnfitPool
-            backup.to backup.every backup.at backup.zone backup.prove
-            backup.keep.daily backup.keep.weekly backup.keep.monthly
-            """,
-            Effect.NEXT_START,
-            """
-            command environment user group memory cpus volume address interface port stopGrace
-            replication.interval replication.maxPause replication.keep replication.keepTargets
-            replication.freeze replication.thaw replication.hookTimeout replication.onHookFailure
-            machine.memory machine.cpus machine.cpu machine.type machine.firmware machine.agent machine.clock
-            machine.freeze machine.accelerator machine.disks.file machine.disks.kind machine.disks.bus
-            machine.network.bridge machine.network.forward machine.network.mac machine.network.model
-            """,
-            Effect.REFUSED,
-            "name storedAs"));
+    /** By the names in the file, as the schemas say. The entries of a list have no number here. */
+    public static final Map<String, TakesEffect> FIELDS = GuestKey.all().stream()
+            .collect(Collectors.toUnmodifiableMap(GuestKey::path, key -> key.properties().takesEffect(), (one, _) -> one));
 
     private NextStart() {}
-
-    private static Map<String, Effect> table(Map<Effect, String> fields) {
-        Map<String, Effect> table = new HashMap<>();
-        fields.forEach((effect, names) -> Stream.of(names.split("\\s+")).forEach(name -> table.put(name, effect)));
-        return Map.copyOf(table);
-    }
 
     /** The changes that wait for the next start; none if the guest does not run. */
     public static List<String> of(GuestState known, GuestSpec changed) {
@@ -79,7 +44,7 @@ public final class NextStart {
         return Stream.concat(
                         Stream.concat(after.keySet().stream(), before.keySet().stream())
                                 .filter(field -> !Objects.equals(before.get(field), after.get(field)))
-                                .filter(field -> FIELDS.getOrDefault(field, Effect.NEXT_START) == Effect.NEXT_START)
+                                .filter(field -> FIELDS.get(field) == TakesEffect.NEXT_START)
                                 .map(field -> field.startsWith("machine.") ? "machine" : field),
                         Stream.of("probe").filter(_ -> !fits(running, changed)))
                 .distinct()

@@ -2,9 +2,9 @@ package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
-import dev.holdfast.core.guest.MaskedSpec;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.spec.GuestSpecReading;
+import dev.holdfast.spec.MaskedSpec;
 import dev.holdfast.spec.yaml.Problem;
 import dev.holdfast.view.Failure;
 import java.util.stream.Collectors;

@@ -10,15 +10,10 @@ import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.schemas.FieldProperties.TakesEffect;
+import dev.holdfast.spec.GuestKey;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.view.Failure;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,22 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Every field of a guest has an answer to a change while it runs. */
 class NextStartTest {
 
-    /** Components that the file calls otherwise, by the path that their outer ones have in the file. */
-    private static final Map<String, String> IN_FILE = Map.ofEntries(
-            Map.entry("runAs", ""),
-            Map.entry("limits", ""),
-            Map.entry("network", ""),
-            Map.entry("memoryBytes", "memory"),
-            Map.entry("milliCpus", "cpus"),
-            Map.entry("interfaceName", "interface"),
-            Map.entry("prefix", "address"),
-            Map.entry("probe.timing", "probe"),
-            Map.entry("replication.hook", "replication"),
-            Map.entry("replication.timeout", "replication.hookTimeout"),
-            Map.entry("replication.onFailure", "replication.onHookFailure"),
-            Map.entry("machine.memoryBytes", "machine.memory"),
-            Map.entry("machine.disks.sizeBytes", "machine.disks.size"));
-
     private static final GuestSpec MACHINE = SpecText.accepted(GuestSpecFile.parse("vm", """
             name: vm
             machine: {memory: 1GiB, disks: [{file: a.raw, size: 1GiB}, {file: b.raw}], network: [{bridge: br0}]}
@@ -50,34 +29,18 @@ class NextStartTest {
             probe: {kind: tcp}
             """));
 
+    /** The table cannot be made while a field has no answer in its schema. */
     @Test
-    void theTableNamesEveryComponentOfASpecificationAndNothingElse() {
-        Set<String> fields = new TreeSet<>();
-        walk("", GuestSpec.class, fields);
-
-        assertThat(NextStart.FIELDS).containsOnlyKeys(fields);
-    }
-
-    private static void walk(String path, Type type, Set<String> fields) {
-        if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
-            walk(path, list.getActualTypeArguments()[0], fields);
-        } else if (type instanceof Class<?> kinds && kinds.isInterface() && kinds.isSealed()) {
-            fields.add(path + ".kind");
-            Stream.of(kinds.getPermittedSubclasses()).forEach(kind -> walk(path, kind, fields));
-        } else if (type instanceof Class<?> section && section.isRecord()) {
-            for (RecordComponent component : section.getRecordComponents()) {
-                String inner = (path.isEmpty() ? "" : path + ".") + component.getName();
-                walk(IN_FILE.getOrDefault(inner, inner), component.getGenericType(), fields);
-            }
-        } else {
-            fields.add(path);
-        }
+    void everyKeyHasOneAnswer() {
+        assertThat(GuestKey.all())
+                .hasSizeGreaterThan(70)
+                .allSatisfy(key -> assertThat(NextStart.FIELDS).containsEntry(key.path(), key.properties().takesEffect()));
     }
 
     @Test
     void whatItCallsRefusedIsRefused() {
         NextStart.FIELDS.forEach((field, effect) -> {
-            if (effect == NextStart.Effect.REFUSED) {
+            if (effect == TakesEffect.NEVER) {
                 assertThatThrownBy(() -> new SpecEdit(MACHINE).set(field + "=other"))
                         .isInstanceOf(Failure.class);
             }

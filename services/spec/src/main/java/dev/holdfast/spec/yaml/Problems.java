@@ -5,9 +5,11 @@ import dev.holdfast.core.guest.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Collects what is wrong with one file and knows on which line each field stands. */
@@ -19,6 +21,7 @@ public final class Problems {
     private final String file;
     private final List<Problem> found = new ArrayList<>();
     private final Map<String, Integer> lines = new HashMap<>();
+    private final Set<String> refused = new HashSet<>();
 
     public Problems(String file) {
         this.file = file;
@@ -41,7 +44,7 @@ public final class Problems {
     }
 
     /** Makes a part of the spec; its violations are collected under the outer field, and the result is empty. */
-    public <T> Optional<T> collect(String outer, Supplier<T> part) {
+    <T> Optional<T> collect(String outer, Supplier<T> part) {
         try {
             return Optional.of(part.get());
         } catch (InvalidGuestSpec invalid) {
@@ -55,6 +58,10 @@ public final class Problems {
         }
     }
 
+    void markRefused(String field) {
+        refused.add(field);
+    }
+
     public boolean isEmpty() {
         return found.isEmpty();
     }
@@ -65,8 +72,8 @@ public final class Problems {
     }
 
     /** A field that could not be read has a stand-in value, of which nothing must be said. */
-    private boolean reported(String field) {
-        return found.stream().anyMatch(problem -> problem.field().equals(field));
+    boolean reported(String field) {
+        return refused.contains(field) || found.stream().anyMatch(problem -> problem.field().equals(field));
     }
 
     /** The line of the field, or of the closest field around it. */

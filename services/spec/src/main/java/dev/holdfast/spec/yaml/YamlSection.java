@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -112,13 +113,33 @@ public final class YamlSection {
             return otherwise;
         }
         return Stream.of(kind.getEnumConstants())
-                .filter(constant -> constant.name().toLowerCase(Locale.ROOT).equals(text.get())).findFirst()
+                .filter(constant -> word(constant.name()).equals(text.get())).findFirst()
                 .orElseGet(() -> {
                     refuse(field, text.get(), "must be " + Stream.of(kind.getEnumConstants())
-                            .map(constant -> constant.name().toLowerCase(Locale.ROOT))
+                            .map(constant -> word(constant.name()))
                             .collect(Collectors.joining(" or ")));
                     return otherwise;
                 });
+    }
+
+    /** How a name of Java is written as a value. */
+    public static String word(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    /** Makes a record of the specification from its fields; empty if it breaks a rule, which is reported. */
+    public <T> Optional<T> checked(Supplier<T> record) {
+        return problems.collect(path, record);
+    }
+
+    /** Whether the field has been refused. */
+    public boolean isRefused(String field) {
+        return problems.reported(full(field));
+    }
+
+    /** Something in the field has been refused, so nothing is to be said of its stand-in. "" is the section itself. */
+    public void markRefused(String field) {
+        problems.markRefused(field.isEmpty() ? path : full(field));
     }
 
     /** A sequence of scalars; empty if the field is missing. */

@@ -1,8 +1,12 @@
-package dev.holdfast.core.guest;
+package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.VolumeKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
