@@ -6,6 +6,7 @@ import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.spec.yaml.YamlFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ public record ReceiversFile(NodeFolder node) {
 
     /** Its name in the folder. */
     public static final String NAME = "alerts.yaml";
+
+    static final int MOST_BYTES = 64 * 1024;
 
     /**
      * By node, the files of the nodes that run from this folder. In a cluster of machines a node that never started
@@ -48,9 +51,14 @@ public record ReceiversFile(NodeFolder node) {
      * @throws UnusableReceivers if it cannot be read or has a mistake
      */
     public static String checkedText(Path file) {
-        String text = SmallFile.text(file, file.toString());
+        String text = text(file, file.toString());
         parse(text, file);
         return text;
+    }
+
+    /** The text of this file or of one that it names; {@code name} is what messages call it. */
+    static String text(Path file, String name) {
+        return YamlFile.text(file, MOST_BYTES, reason -> new UnusableReceivers(name + " " + reason));
     }
 
     private static Receivers parse(String text, Path file) {
@@ -63,7 +71,7 @@ public record ReceiversFile(NodeFolder node) {
 
     /** @throws UnusableReceivers if it is missing or has a mistake */
     public Receivers read() {
-        return parse(SmallFile.text(path(), path().toString()), path());
+        return parse(text(path(), path().toString()), path());
     }
 
     /**

@@ -28,7 +28,7 @@ sealed interface Secret {
         public String value() {
             // The name is not shown: it may be the secret itself, written into the wrong field.
             String name = "the file that " + field + " names";
-            return SmallFile.text(file, name)
+            return ReceiversFile.text(file, name)
                     .lines()
                     .filter(line -> !line.isBlank())
                     .findFirst()

@@ -56,14 +56,14 @@ class ReceiversFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             ~~                                                  | is empty
-            s3cret                                              | must have one 'field: value' a line
+            s3cret                                              | must be a mapping of fields
             console: https://c                                  | names no receiver
-            webhook: https://h/s3cret                           | webhook must have one 'field: value' a line
+            webhook: https://h/s3cret                           | webhook must be a mapping of fields
             webhook: {url: h/s3cret}                            | line 1: webhook.url must be a URL
             webhook: {url: 'file://h/s3cret'}                   | webhook.url must be a URL
-            webhook: {url: *s3cret}                             | line 1: this is not YAML
+            webhook: {url: *s3cret}                             | line 1: it is not YAML
             webhook: {url:https://h/s3cret}                     | this is not a known field
-            webhook: {link: https://h/s3cret}                   | webhook.link is not a known field. Known here: url,
+            webhook: {link: https://h/s3cret}                   | webhook.link is not a known field. Known fields: url,
             webhook: {urlFile: https://h/s3cret}                | the file that webhook.urlFile names does not exist
             webhook: {url: http://h/s3cret, URL: x}             | webhook.url is given twice
             webhook: {url: http://h/s3cret, urlFile: x}         | webhook.urlFile is given beside url

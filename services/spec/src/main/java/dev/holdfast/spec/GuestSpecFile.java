@@ -5,13 +5,8 @@ import dev.holdfast.core.guest.HandOver;
 import dev.holdfast.spec.binding.RecordYaml;
 import dev.holdfast.spec.yaml.Problems;
 import dev.holdfast.spec.yaml.YamlDocument;
-import dev.holdfast.spec.yaml.YamlSection;
+import dev.holdfast.spec.yaml.YamlFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -40,23 +35,9 @@ public final class GuestSpecFile {
     public static GuestSpecReading read(Path file, Function<String, List<String>> known) {
         String name = file.toString();
         try {
-            if (Files.isDirectory(file)) {
-                return refused(name, "is a folder: name a file");
-            }
-            byte[] bytes;
-            try (var in = Files.newInputStream(file)) {
-                bytes = in.readNBytes(MOST_BYTES + 1);
-            }
-            if (bytes.length > MOST_BYTES) {
-                return refused(name, "is larger than %d bytes, the limit for a guest file".formatted(MOST_BYTES));
-            }
-            return parse(name, StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), known);
-        } catch (NoSuchFileException missing) {
-            return refused(name, "does not exist");
-        } catch (CharacterCodingException foreign) {
-            return refused(name, "is not UTF-8 text");
+            return parse(name, YamlFile.text(file, MOST_BYTES, IOException::new), known);
         } catch (IOException unreadable) {
-            return refused(name, "cannot be read: " + unreadable.getMessage());
+            return refused(name, unreadable.getMessage());
         }
     }
 
@@ -79,9 +60,12 @@ public final class GuestSpecFile {
     }
 
     private static GuestSpecReading parse(String name, String text, Function<String, List<String>> known) {
+        if (text.codePointCount(0, text.length()) > MOST_BYTES) {
+            return refused(name, "is larger than the limit of " + MOST_BYTES + " bytes");
+        }
         Problems problems = new Problems(name);
-        Optional<GuestSpec> spec = YamlDocument.parse(name, text, MOST_BYTES, problems)
-                .map(root -> RecordYaml.read(GuestSpec.class, YamlSection.of(root, "", problems)));
+        Optional<GuestSpec> spec = YamlDocument.parse(text, "infra/examples/guest.yaml", problems)
+                .map(root -> RecordYaml.read(GuestSpec.class, root));
         spec.ifPresent(guest -> HandOver.in(guest.command())
                 .filter(found -> !guest.command().equals(known.apply(guest.name())))
                 .ifPresent(found -> problems.add("command", found.words(), found.rule())));

@@ -2,10 +2,8 @@ package dev.holdfast.spec;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.spec.binding.RecordYaml;
+import dev.holdfast.spec.yaml.YamlText;
 import java.util.Map;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /** A guest's specification as the file that would describe it. */
 public final class GuestSpecText {
@@ -19,10 +17,7 @@ public final class GuestSpecText {
 
     /** A file with these fields. */
     public static String yaml(Map<String, Object> fields) {
-        return new Dump(DumpSettings.builder()
-                        .setDefaultFlowStyle(FlowStyle.BLOCK)
-                        .build())
-                .dumpToString(fields);
+        return YamlText.of(fields);
     }
 
     /** The fields as they are written in a file, in the order of the commented example. */

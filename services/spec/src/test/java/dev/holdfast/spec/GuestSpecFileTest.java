@@ -269,7 +269,7 @@ class GuestSpecFileTest {
         Path large = Files.write(folder.resolve("large"), new byte[GuestSpecFile.MOST_BYTES + 1]);
         assertThat(refused(GuestSpecFile.read(large)).getFirst().rule()).startsWith("is larger than");
         Path foreign = Files.write(folder.resolve("foreign"), new byte[] {(byte) 0xC3, (byte) 0x28});
-        assertThat(refused(GuestSpecFile.read(foreign)).getFirst().rule()).isEqualTo("is not UTF-8 text");
+        assertThat(refused(GuestSpecFile.read(foreign)).getFirst().rule()).startsWith("is not UTF-8 text");
         Path control = Files.write(folder.resolve("control"), new byte[] {'a', 0, 1});
         assertThat(refused(GuestSpecFile.read(control))).isNotEmpty();
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.lab.conformance;
 
+import dev.holdfast.spec.yaml.YamlText;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,9 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * A JSON object with the place it was read from, for errors. Whatever is JSON is YAML 1.2 too, which is read here anyway.
@@ -23,13 +21,12 @@ record Document(String where, Map<String, Object> values) {
     /** @throws Failure if it cannot be read, or is no object */
     static Document read(Path file) {
         try {
-            Object root = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(file));
+            Object root = YamlText.values(Files.readString(file));
             return object(file.getFileName().toString(), root);
         } catch (IOException unreadable) {
             throw Failure.badInput(file + " cannot be read: " + unreadable.getMessage());
-        } catch (YamlEngineException malformed) {
-            throw Failure.badInput(file + " is not valid JSON: "
-                    + malformed.getMessage().lines().findFirst().orElse("malformed"));
+        } catch (IllegalArgumentException malformed) {
+            throw Failure.badInput(file + " is not valid JSON: " + malformed.getMessage());
         }
     }
 

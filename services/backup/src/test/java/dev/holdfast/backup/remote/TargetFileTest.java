@@ -46,7 +46,7 @@ class TargetFileTest {
     @Test
     void aMistakeIsNamedWithoutAnySecret() throws IOException {
         Map<String, String> mistakes = Map.ofEntries(
-                Map.entry("", "has no fields"),
+                Map.entry("", "is empty"),
                 Map.entry("password: LEAK", "address is missing"),
                 Map.entry("address: /mnt", "password is missing"),
                 Map.entry("address: sftp://node:LEAK@host/\npassword: x", ":1: address must be rest:https"),
@@ -55,7 +55,7 @@ class TargetFileTest {
                 Map.entry("address: /mnt\npassword: &LEAK more", ":2: password needs one value"),
                 Map.entry("address: /mnt\npassword: !LEAK more", "single quotes"),
                 Map.entry("address: /mnt\npassword: \"LEAK\\nmore\"", ":2: password must be one line"),
-                Map.entry(GOOD + "password LEAK: x", ":3: has an unknown field"),
+                Map.entry(GOOD + "password LEAK: x", ":3: this is not a known field"),
                 Map.entry(GOOD + "Password: LEAK", ":3: password is given twice"),
                 Map.entry(GOOD + "uploadLimit: 20", ":3: uploadLimit must be a size"),
                 Map.entry(GOOD + "name: ../a", ":3: name must be"),

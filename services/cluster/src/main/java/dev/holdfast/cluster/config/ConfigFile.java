@@ -2,6 +2,10 @@ package dev.holdfast.cluster.config;
 
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.spec.yaml.Problems;
+import dev.holdfast.spec.yaml.YamlDocument;
+import dev.holdfast.spec.yaml.YamlSection;
+import dev.holdfast.spec.yaml.YamlText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,21 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Reads and writes cluster.yaml and node.yaml; node.yaml is cluster.yaml plus what is the node's own. */
 public final class ConfigFile {
     private static final String NON_VOTERS = "nonVoters";
     private static final String ALLOWED_PROGRAMS = "allowedPrograms";
     private static final String WATCHDOG = "watchdog";
-    private static final Set<String> CLUSTER_FIELDS = Set.of(
+    private static final List<String> CLUSTER_FIELDS = List.of(
             "name", "clusterId", "net", Addresses.FIELD, "nodes", NON_VOTERS, "profile", "registryUrl", "dataset",
             "secure", "domain");
 
@@ -34,18 +30,18 @@ public final class ConfigFile {
 
     /** @throws InvalidConfig naming file, field, value and rule @throws UncheckedIOException if it cannot be read */
     public static ClusterConfig readCluster(Path file) {
-        return named(file, () -> cluster(load(file), Set.of()));
+        return named(file, () -> cluster(load(file)));
     }
 
     /** @throws InvalidConfig naming file, field, value and rule @throws UncheckedIOException if it cannot be read */
     public static NodeConfig readNode(Path file) {
         return named(file, () -> {
-            Map<String, Object> fields = load(file);
+            YamlSection fields = load(file);
             allowedPrograms(fields);
             watchdog(fields);
-            return new NodeConfig(
-                    cluster(fields, Set.of("node", ReplicationConfig.FIELD, ALLOWED_PROGRAMS, WATCHDOG)), text(fields, "node"),
-                    ReplicationFields.read(fields.get(ReplicationConfig.FIELD)));
+            String node = text(fields, "node");
+            ReplicationConfig replication = ReplicationFields.read(fields);
+            return new NodeConfig(cluster(fields), node, replication);
         });
     }
 
@@ -54,14 +50,14 @@ public final class ConfigFile {
         return named(file, () -> allowedPrograms(load(file)));
     }
 
-    private static Optional<List<String>> allowedPrograms(Map<String, Object> fields) {
-        if (!fields.containsKey(ALLOWED_PROGRAMS)) {
+    private static Optional<List<String>> allowedPrograms(YamlSection fields) {
+        if (fields.lacks(ALLOWED_PROGRAMS) && !fields.names().contains(ALLOWED_PROGRAMS)) {
             return Optional.empty();
         }
-        Object value = fields.get(ALLOWED_PROGRAMS);
-        InvalidConfig.require(value instanceof List<?> all && all.stream().allMatch(each -> String.valueOf(each).startsWith("/")),
-                ALLOWED_PROGRAMS, value, "must be a list of absolute paths, for example [/usr/sbin/nginx]");
-        return Optional.of(((List<?>) value).stream().map(String::valueOf).toList());
+        if (!fields.isList(ALLOWED_PROGRAMS) || !fields.texts(ALLOWED_PROGRAMS).stream().allMatch(each -> each.startsWith("/"))) {
+            fields.refuse(ALLOWED_PROGRAMS, null, "must be a list of absolute paths, for example [/usr/sbin/nginx]");
+        }
+        return Optional.of(List.copyOf(fields.texts(ALLOWED_PROGRAMS)));
     }
 
     /** The watchdog device that the node's guard feeds; empty if its node.yaml names none. */
@@ -69,16 +65,17 @@ public final class ConfigFile {
         return named(file, () -> watchdog(load(file)));
     }
 
-    private static Optional<Path> watchdog(Map<String, Object> fields) {
-        Object value = fields.get(WATCHDOG);
-        InvalidConfig.require(value == null || value instanceof String path && path.startsWith("/"), WATCHDOG, value,
-                "must be the path of a device, for example /dev/watchdog1, or left out");
-        return Optional.ofNullable((String) value).map(Path::of);
+    private static Optional<Path> watchdog(YamlSection fields) {
+        String path = text(fields, WATCHDOG);
+        if (path != null && !path.startsWith("/")) {
+            fields.refuse(WATCHDOG, path, "must be the path of a device, for example /dev/watchdog1, or left out");
+        }
+        return Optional.ofNullable(path).map(Path::of);
     }
 
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
     public static void write(Path file, ClusterConfig config) throws IOException {
-        AtomicFile.replace(file, dump(fields(config)));
+        AtomicFile.replace(file, YamlText.compact(fields(config)));
     }
 
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
@@ -95,46 +92,31 @@ public final class ConfigFile {
             allowedPrograms(file).ifPresent(programs -> fields.put(ALLOWED_PROGRAMS, programs));
             watchdog(file).ifPresent(device -> fields.put(WATCHDOG, device.toString()));
         }
-        AtomicFile.replace(file, dump(fields));
+        AtomicFile.replace(file, YamlText.compact(fields));
     }
 
-    private static ClusterConfig cluster(Map<String, Object> fields, Set<String> more) {
-        TreeSet<String> unknown = new TreeSet<>(fields.keySet());
-        unknown.removeAll(CLUSTER_FIELDS);
-        unknown.removeAll(more);
-        InvalidConfig.require(unknown.isEmpty(), unknown.isEmpty() ? "" : unknown.first(), "…", "is not a known field");
-        return new ClusterConfig(text(fields, "name"), text(fields, "clusterId"), reach(fields),
-                names(fields.get("nodes")), nonVoters(fields.get(NON_VOTERS)), text(fields, "profile"),
-                Optional.ofNullable(text(fields, "registryUrl")).map(ConfigFile::url),
-                Optional.ofNullable(text(fields, "dataset")), flag(fields, "secure"),
+    private static ClusterConfig cluster(YamlSection fields) {
+        CLUSTER_FIELDS.forEach(fields::lacks);
+        fields.end();
+        if (!fields.isList("nodes")) {
+            fields.refuse("nodes", text(fields, "nodes"), "must list 3, 5 or 7 node names");
+        }
+        return new ClusterConfig(text(fields, "name"), text(fields, "clusterId"), reach(fields), List.copyOf(fields.texts("nodes")),
+                fields.lacks(NON_VOTERS) ? List.of() : fields.sections(NON_VOTERS).stream().map(ConfigFile::nonVoter).toList(),
+                text(fields, "profile"), Optional.ofNullable(text(fields, "registryUrl")).map(ConfigFile::url),
+                Optional.ofNullable(text(fields, "dataset")), !fields.lacks("secure") && fields.flag("secure", false),
                 Optional.ofNullable(text(fields, "domain")));
     }
 
-    private static boolean flag(Map<String, Object> fields, String field) {
-        Object value = fields.get(field);
-        InvalidConfig.require(value == null || value instanceof Boolean, field, value, "must be true or false");
-        return value != null && (Boolean) value;
-    }
-
-    private static Reach reach(Map<String, Object> fields) {
-        Object addresses = fields.get(Addresses.FIELD);
+    private static Reach reach(YamlSection fields) {
         String net = text(fields, "net");
-        InvalidConfig.require(addresses == null || net == null, Addresses.FIELD, addresses,
-                "must be left out when 'net' is set, because all nodes then run on one host");
-        if (addresses != null) {
-            return new Addresses(texts(Addresses.FIELD, addresses));
+        if (fields.lacks(Addresses.FIELD)) {
+            return net == null ? null : new Net(net);
         }
-        return net == null ? null : new Net(net);
-    }
-
-    private static Map<String, String> texts(String field, Object value) {
-        InvalidConfig.require(value instanceof Map<?, ?>, field, value, "must map every node to its address");
-        Map<String, String> texts = new LinkedHashMap<>();
-        ((Map<?, ?>) value).forEach((key, each) -> {
-            InvalidConfig.require(each instanceof String, field + "." + key, each, "must be text (put it in quotes)");
-            texts.put(String.valueOf(key), (String) each);
-        });
-        return texts;
+        if (net != null) {
+            fields.refuse(Addresses.FIELD, null, "must be left out when 'net' is set, because all nodes then run on one host");
+        }
+        return new Addresses(fields.textsByName(Addresses.FIELD));
     }
 
     private static URI url(String text) {
@@ -145,32 +127,22 @@ public final class ConfigFile {
         }
     }
 
-    private static String text(Map<String, Object> fields, String field) {
-        Object value = fields.get(field);
-        InvalidConfig.require(value == null || value instanceof String, field, value, "must be text (put it in quotes)");
-        return (String) value;
+    /** Null if the field is missing or has no value. */
+    static String text(YamlSection fields, String field) {
+        return fields.lacks(field) ? null : fields.text(field, null);
     }
 
-    private static List<String> names(Object value) {
-        InvalidConfig.require(value instanceof List<?>, "nodes", value, "must list 3, 5 or 7 node names");
-        return ((List<?>) value).stream().map(String::valueOf).toList();
-    }
-
-    private static List<NonVoter> nonVoters(Object value) {
-        InvalidConfig.require(value == null || value instanceof List<?>, NON_VOTERS, value, "must be a list, or left out");
-        return value == null ? List.of() : ((List<?>) value).stream().map(ConfigFile::nonVoter).toList();
-    }
-
-    private static NonVoter nonVoter(Object value) {
-        InvalidConfig.require(value instanceof Map<?, ?> map && map.get("name") instanceof String
-                        && map.get("id") instanceof Integer
-                        && (map.get("address") == null || map.get("address") instanceof String),
-                NON_VOTERS, value, "must have a name, an id, and an address if it has a machine of its own");
-        Map<?, ?> map = (Map<?, ?>) value;
+    private static NonVoter nonVoter(YamlSection fields) {
+        String rule = "must have a name, an id, and an address if it has a machine of its own";
+        fields.require("name", "each " + rule);
+        fields.require("id", "each " + rule);
+        String name = fields.text("name", null);
+        int id = fields.number("id", 0);
+        String address = text(fields, "address");
         try {
-            return new NonVoter((String) map.get("name"), (Integer) map.get("id"), (String) map.get("address"));
+            return new NonVoter(name, id, address);
         } catch (IllegalArgumentException invalid) {
-            throw new InvalidConfig(NON_VOTERS, value, "is invalid: " + invalid.getMessage());
+            throw new InvalidConfig(NON_VOTERS, name, "is invalid: " + invalid.getMessage());
         }
     }
 
@@ -206,23 +178,13 @@ public final class ConfigFile {
         return fields;
     }
 
-    private static Map<String, Object> load(Path file) {
+    private static YamlSection load(Path file) {
         try {
-            Object document = new Load(LoadSettings.builder().setLabel(file.toString()).build())
-                    .loadFromString(Files.readString(file));
-            InvalidConfig.require(document instanceof Map<?, ?>, "document", document, "must be a YAML mapping");
-            Map<String, Object> fields = new LinkedHashMap<>();
-            ((Map<?, ?>) document).forEach((key, value) -> fields.put(String.valueOf(key), value));
-            return fields;
-        } catch (YamlEngineException malformed) {
-            throw new InvalidConfig("document", "…", "is not YAML: " + malformed.getMessage().replace('\n', ' '));
+            Problems problems = new Problems(file.toString()).throwing(InvalidConfig::new);
+            return YamlDocument.parse(Files.readString(file), "a copy from another node", problems).orElseThrow();
         } catch (IOException unreadable) {
             throw new UncheckedIOException("cannot read " + file, unreadable);
         }
-    }
-
-    private static String dump(Map<String, Object> fields) {
-        return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.AUTO).build()).dumpToString(fields);
     }
 
     private static <T> T named(Path file, java.util.function.Supplier<T> read) {

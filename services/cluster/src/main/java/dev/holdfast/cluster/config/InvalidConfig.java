@@ -1,5 +1,7 @@
 package dev.holdfast.cluster.config;
 
+import dev.holdfast.spec.yaml.Problem;
+
 /** A configuration value that breaks a rule: names field, value and rule, so that it can be corrected without the code. */
 public final class InvalidConfig extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
@@ -11,6 +13,12 @@ public final class InvalidConfig extends IllegalArgumentException {
      */
     public InvalidConfig(String field, Object value, String rule) {
         super(field + (value == null ? " is missing: " : " = '" + value + "': ") + rule);
+    }
+
+    InvalidConfig(Problem problem) {
+        super(problem.value() == null || problem.field().isEmpty()
+                ? problem.atLine()
+                : "line %d: %s = '%s': %s".formatted(problem.line(), problem.field(), problem.value(), problem.rule()));
     }
 
     InvalidConfig(String file, InvalidConfig inFile) {

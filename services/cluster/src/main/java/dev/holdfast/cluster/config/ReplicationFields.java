@@ -1,14 +1,16 @@
 package dev.holdfast.cluster.config;
 
 import dev.holdfast.cluster.ssh.SshSettings;
+import dev.holdfast.spec.yaml.YamlSection;
+import java.math.BigInteger;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** The part of node.yaml that is about replication. */
 final class ReplicationFields {
@@ -18,23 +20,26 @@ final class ReplicationFields {
     private static final String KEY_FILE = "keyFile";
     private static final String KNOWN_HOSTS = "knownHosts";
     private static final String BYTES_PER_SECOND = "bytesPerSecond";
-    private static final Set<String> OF_SSH = Set.of(USER, PORT, KEY_FILE, KNOWN_HOSTS);
-    private static final Set<String> ALL =
-            Set.of(TRANSPORT, USER, PORT, KEY_FILE, KNOWN_HOSTS, BYTES_PER_SECOND);
+    private static final List<String> OF_SSH = List.of(USER, PORT, KEY_FILE, KNOWN_HOSTS);
 
-    private final Map<?, ?> fields;
-
-    private ReplicationFields(Map<?, ?> fields) {
-        this.fields = fields;
+    private ReplicationFields() {
     }
 
-    /** @param value null for nothing @throws InvalidConfig naming the first field that breaks its rule */
-    static ReplicationConfig read(Object value) {
-        if (value == null) {
+    /** @throws InvalidConfig naming the first field that breaks its rule */
+    static ReplicationConfig read(YamlSection node) {
+        if (node.lacks(ReplicationConfig.FIELD)) {
             return ReplicationConfig.DEFAULT;
         }
-        InvalidConfig.require(value instanceof Map<?, ?>, ReplicationConfig.FIELD, value, "must be a YAML mapping");
-        return new ReplicationFields((Map<?, ?>) value).read();
+        YamlSection fields = node.section(ReplicationConfig.FIELD).orElseThrow();
+        String transport = Objects.requireNonNullElse(ConfigFile.text(fields, TRANSPORT), "tcp");
+        String limit = fields.text(BYTES_PER_SECOND, null);
+        OF_SSH.forEach(fields::lacks);
+        fields.end();
+        if (limit != null && !(limit.matches("-?\\d+") && new BigInteger(limit).bitLength() < Long.SIZE)) {
+            fields.refuse(BYTES_PER_SECOND, limit, "must be a whole number");
+        }
+        return new ReplicationConfig(
+                ssh(fields, transport), limit == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(limit)));
     }
 
     /** What to write; empty for the default. */
@@ -51,61 +56,25 @@ final class ReplicationFields {
         return fields;
     }
 
-    private ReplicationConfig read() {
-        TreeSet<String> unknown = new TreeSet<>();
-        fields.keySet().forEach(field -> unknown.add(String.valueOf(field)));
-        unknown.removeAll(ALL);
-        InvalidConfig.require(unknown.isEmpty(), unknown.isEmpty() ? "" : name(unknown.first()), "…",
-                "is not a known field");
-        OptionalLong limit = fields.containsKey(BYTES_PER_SECOND)
-                ? OptionalLong.of(number(BYTES_PER_SECOND))
-                : OptionalLong.empty();
-        return new ReplicationConfig(ssh(), limit);
-    }
-
-    private Optional<ReplicationConfig.Ssh> ssh() {
-        String transport = text(TRANSPORT).orElse("tcp");
-        InvalidConfig.require(Set.of("tcp", "ssh").contains(transport), name(TRANSPORT), transport,
-                "must be tcp or ssh");
+    private static Optional<ReplicationConfig.Ssh> ssh(YamlSection fields, String transport) {
         if (transport.equals("tcp")) {
-            fields.forEach((field, value) -> InvalidConfig.require(!OF_SSH.contains(field), name(field), value,
-                    "must be left out, or transport must be ssh"));
+            fields.names().stream().filter(OF_SSH::contains).forEach(
+                    field -> fields.refuse(field, ConfigFile.text(fields, field), "must be left out, or transport must be ssh"));
             return Optional.empty();
         }
-        return Optional.of(new ReplicationConfig.Ssh(
-                text(USER).orElseThrow(() -> new InvalidConfig(
-                        name(USER), null, "must name the account that this node uses to log in to the other machines")),
-                fields.containsKey(PORT) ? port() : SshSettings.DEFAULT_PORT,
-                path(KEY_FILE), path(KNOWN_HOSTS)));
-    }
-
-    private int port() {
-        return Math.clamp(number(PORT), Integer.MIN_VALUE, Integer.MAX_VALUE);
-    }
-
-    private long number(String field) {
-        Object value = fields.get(field);
-        InvalidConfig.require(value instanceof Integer || value instanceof Long, name(field), value,
-                "must be a whole number");
-        return ((Number) value).longValue();
-    }
-
-    private Optional<Path> path(String field) {
-        try {
-            return text(field).map(Path::of);
-        } catch (InvalidPathException malformed) {
-            throw new InvalidConfig(name(field), malformed.getInput(), "must be a path");
+        if (!transport.equals("ssh")) {
+            fields.refuse(TRANSPORT, transport, "must be tcp or ssh");
         }
+        fields.require(USER, "must name the account that this node uses to log in to the other machines");
+        return Optional.of(new ReplicationConfig.Ssh(
+                fields.text(USER, null), fields.number(PORT, SshSettings.DEFAULT_PORT), path(fields, KEY_FILE), path(fields, KNOWN_HOSTS)));
     }
 
-    private Optional<String> text(String field) {
-        Object value = fields.get(field);
-        InvalidConfig.require(value == null || value instanceof String, name(field), value,
-                "must be text (put it in quotes)");
-        return Optional.ofNullable((String) value);
-    }
-
-    private static String name(Object field) {
-        return ReplicationConfig.FIELD + "." + field;
+    private static Optional<Path> path(YamlSection fields, String field) {
+        try {
+            return Optional.ofNullable(ConfigFile.text(fields, field)).map(Path::of);
+        } catch (InvalidPathException malformed) {
+            throw new InvalidConfig(fields.full(field), malformed.getInput(), "must be a path");
+        }
     }
 }

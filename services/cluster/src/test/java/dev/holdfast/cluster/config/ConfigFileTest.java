@@ -112,10 +112,10 @@ class ConfigFileTest {
             "a: 10.77.0.11 | a: 'fe80::1' | addresses.a = 'fe80::1': must be an IPv4 address or a host name",
             "a: 10.77.0.11 | a: a.holdfast | addresses.a = 'a.holdfast': must not end in .holdfast",
             "a: 10.77.0.11 | a: 10.77.0.13 | must not give two nodes the same address",
-            "a: 10.77.0.11 | a: 10 | addresses.a = '10': must be text",
+            "a: 10.77.0.11 | a: 10 | addresses.a = '10': must be an IPv4 address",
             "a: 10.77.0.11, | '' | must name each of the nodes [a, b, c] and no other",
             "a: 10.77.0.11 | a: 10.77.0.11, d: 10.77.0.14 | must name each of the nodes [a, b, c] and no other",
-            "addresses: {a: 10.77.0.11, b: b.example, c: 10.77.0.13} | addresses: here | addresses = 'here': must map every node",
+            "addresses: {a: 10.77.0.11, b: b.example, c: 10.77.0.13} | addresses: here | addresses = 'here': must be a mapping",
             "addresses: {a: 10.77.0.11, b: b.example, c: 10.77.0.13} | # | net is missing: must be one of 127.77 to 127.99, unless 'addresses' gives",
             "profile: | \"net: '127.77'\\nprofile:\" | must be left out when 'net' is set",
     })
@@ -138,13 +138,13 @@ class ConfigFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "node: b | node: x | node = 'x': must be one of [a, b, c]",
-            "node: b | nood: b | nood = '…': is not a known field",
+            "node: b | nood: b | nood is not a known field. Did you mean node?",
             "name: demo | name: De mo | name = 'De mo': must start with a small letter",
             "profile: fast | profile: quick | profile = 'quick': must be fast, default or careful",
             "nodes: [a, b, c] | nodes: [a, b] | nodes = '[a, b]': must list 3, 5 or 7",
             "nodes: [a, b, c] | nodes: [a, b, b] | nodes = '[a, b, b]': must not repeat",
             "nodes: [a, b, c] | nodes: a | nodes = 'a': must list 3, 5 or 7",
-            "net: '127.77' | net: 127.77 | net = '127.77': must be text",
+            "net: '127.77' | net: [127.77] | net = 'a list': must be one value",
             "net: '127.77' | net: '10.0' | net = '10.0': must be one of 127.77 to 127.99",
             "net: '127.77' | foo: [ | is not YAML",
             "clusterId: AAAAAAAAAAAAAAAAAAAAAA | clusterId: short | clusterId = 'short': must be 22 characters",
@@ -206,7 +206,7 @@ class ConfigFileTest {
             "transport: rsh, user: u | replication.transport = 'rsh': must be tcp or ssh",
             "transport: ssh | replication.user is missing: must name the account",
             "transport: ssh, user: -oX | replication.user = '-oX': must be the name of an account",
-            "transport: ssh, user: 7 | replication.user = '7': must be text",
+            "transport: ssh, user: 7 | replication.user = '7': must be the name of an account",
             "transport: ssh, user: u, port: 0 | replication.port = '0': must be 1 to 65535",
             "transport: ssh, user: u, port: x | replication.port = 'x': must be a whole number",
             "transport: ssh, user: u, keyFile: key | replication.keyFile = 'key': must be an absolute path",
@@ -214,7 +214,7 @@ class ConfigFileTest {
             "transport: tcp, user: u | replication.user = 'u': must be left out, or transport must be ssh",
             "bytesPerSecond: 0 | replication.bytesPerSecond = '0': must be 1 or more",
             "bytesPerSecond: fast | replication.bytesPerSecond = 'fast': must be a whole number",
-            "speed: 1 | replication.speed = '…': is not a known field",
+            "speed: 1 | replication.speed is not a known field",
     })
     void replicationThatCannotBeIsRefusedWithFieldValueAndRule(String fields, String message) {
         assertThatThrownBy(() -> read(OWN_MACHINES + "replication: {" + fields + "}\n"))
@@ -234,7 +234,7 @@ class ConfigFileTest {
         Files.writeString(file, GOOD.replace("node: b\n", "") + "replication: {bytesPerSecond: 5}\n");
 
         assertThatThrownBy(() -> ConfigFile.readCluster(file))
-                .hasMessageContaining("replication = '…': is not a known field");
+                .hasMessageContaining("replication is not a known field");
     }
 
     private NodeConfig read(String content) throws IOException {

@@ -60,7 +60,7 @@ class SitesFileTest {
             just text                                                | 'label' must name the site
             {label: WEST, cluster: e}                                | label 'WEST' is used twice
             {label: East}                                            | 'cluster' is missing
-            {label: East, cluster: [e]}                              | 'cluster' has no text
+            {label: East, cluster: [e]}                              | 'cluster' must have one value
             {label: East, cluster: e, Cluster: f}                    | 'cluster' is given twice
             {label: East, cluster: e, password: hunter2}             | 'password' is not a known field
             {label: East, cluster: e, user: a b}                     | user 'a b'
@@ -79,7 +79,7 @@ class SitesFileTest {
 
     @Test
     void aFileThatIsUnusableAsAWholeIsRefusedWithTheRemedy() {
-        assertThatThrownBy(() -> read("")).isInstanceOf(Failure.class).hasMessageContaining("one field, 'sites'");
+        assertThatThrownBy(() -> read("")).isInstanceOf(Failure.class).hasMessageContaining("is empty");
         assertThatThrownBy(() -> read("sites:\n\t- label: a\n")).hasMessageContainingAll("line 2", "with spaces");
         assertThatThrownBy(() -> read("sites:\n- label: Évora\n", StandardCharsets.ISO_8859_1))
                 .hasMessageContaining("Save it as UTF-8");

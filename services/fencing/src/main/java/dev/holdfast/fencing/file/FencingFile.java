@@ -8,7 +8,6 @@ import dev.holdfast.spec.yaml.Problem;
 import dev.holdfast.spec.yaml.Problems;
 import dev.holdfast.spec.yaml.TypedText;
 import dev.holdfast.spec.yaml.YamlDocument;
-import dev.holdfast.spec.yaml.YamlSection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -55,8 +54,8 @@ public final class FencingFile {
             return refused(name, "is larger than " + MOST_BYTES / 1024 + " KiB, the limit for a fencing file");
         }
         FencingFile file = new FencingFile(name);
-        YamlDocument.parse(name, TypedText.of(bytes), MOST_BYTES, EXAMPLE, file.problems)
-                .map(root -> FencingFields.read(YamlSection.of(root, "", file.problems), nodes))
+        YamlDocument.parse(TypedText.of(bytes), EXAMPLE, file.problems)
+                .map(root -> FencingFields.read(root, nodes))
                 // What could not be read has a stand-in value, of which nothing must be said.
                 .filter(_ -> file.problems.isEmpty())
                 .ifPresent(read -> file.judge(read, nodes));

@@ -1,14 +1,16 @@
 package dev.holdfast.messaging.security;
 
+import dev.holdfast.spec.yaml.Problems;
+import dev.holdfast.spec.yaml.YamlDocument;
+import dev.holdfast.spec.yaml.YamlSection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -19,8 +21,6 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * Who may do what on the brokers: infra/acls.yaml, in which every right is named that anybody but the brokers themselves and
@@ -37,7 +37,8 @@ public final class AccessRules {
     /** All rules. */
     public static List<AclBinding> all() {
         List<AclBinding> rules = new ArrayList<>();
-        load().forEach((principal, resources) -> resources.forEach((resource, operations) -> {
+        YamlSection file = load();
+        file.names().forEach(principal -> file.textsByName(principal).forEach((resource, operations) -> {
             ResourcePattern pattern = pattern(resource);
             for (String operation : operations.split(", *")) {
                 rules.add(new AclBinding(pattern, new AccessControlEntry(
@@ -94,12 +95,14 @@ public final class AccessRules {
                 : new ResourcePattern(type, name, PatternType.LITERAL);
     }
 
-    @SuppressWarnings("unchecked")
-    private static Map<String, Map<String, String>> load() {
+    private static YamlSection load() {
         try (InputStream resource = AccessRules.class.getResourceAsStream(RESOURCE)) {
-            return (Map<String, Map<String, String>>) new Load(LoadSettings.builder().build()).loadFromInputStream(
-                    Optional.ofNullable(resource).orElseThrow(() ->
-                            new IllegalStateException("acls.yaml is missing from this build: build it with the infra/ folder")));
+            if (resource == null) {
+                throw new IllegalStateException("acls.yaml is missing from this build: build it with the infra/ folder");
+            }
+            Problems problems = new Problems("acls.yaml").throwing(problem -> new IllegalStateException(problem.toString()));
+            return YamlDocument.parse(new String(resource.readAllBytes(), StandardCharsets.UTF_8), "infra/acls.yaml", problems)
+                    .orElseThrow();
         } catch (IOException unreadable) {
             throw new UncheckedIOException("cannot read acls.yaml", unreadable);
         }

@@ -3,6 +3,7 @@ package dev.holdfast.operations.guest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecText;
+import dev.holdfast.spec.yaml.YamlText;
 import dev.holdfast.view.Failure;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,10 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
  * Changes fields of a specification by name, {@code replication.interval=5s}. The result is read again as a file, so
@@ -126,11 +123,9 @@ public final class SpecEdit {
             return null;
         }
         try {
-            // Without types: as a number 15.10 would be 15.1.
-            return new Load(LoadSettings.builder().setSchema(new FailsafeSchema()).build()).loadFromString(text);
-        } catch (YamlEngineException malformed) {
-            throw Failure.badInput("'" + assignment + "' has an invalid value: "
-                    + malformed.getMessage().lines().findFirst().orElse("not YAML"));
+            return YamlText.texts(text);
+        } catch (IllegalArgumentException malformed) {
+            throw Failure.badInput("'" + assignment + "' has an invalid value: " + malformed.getMessage());
         }
     }
 }

@@ -11,19 +11,17 @@ package dev.holdfast.spec.yaml;
  */
 public record Problem(String file, int line, String field, String value, String rule) {
 
+    /** Without the file: {@code line 12: probe.interval 'abc' must be …}. */
+    public String atLine() {
+        return (line > 0 ? "line " + line + ": " : "") + (field.isEmpty() ? "it" : "") + sentence().substring(field.isEmpty() ? 0 : 1);
+    }
+
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(file);
-        if (line > 0) {
-            text.append(':').append(line);
-        }
-        text.append(':');
-        if (!field.isEmpty()) {
-            text.append(' ').append(field);
-        }
-        if (value != null) {
-            text.append(" '").append(value).append('\'');
-        }
-        return text.append(' ').append(rule).toString();
+        return file + (line > 0 ? ":" + line : "") + ":" + sentence();
+    }
+
+    private String sentence() {
+        return (field.isEmpty() ? "" : " " + field) + (value == null ? "" : " '" + value + "'") + " " + rule;
     }
 }

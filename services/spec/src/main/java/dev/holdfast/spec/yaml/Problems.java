@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Collects what is wrong with one file and knows on which line each field stands. */
@@ -22,9 +23,40 @@ public final class Problems {
     private final List<Problem> found = new ArrayList<>();
     private final Map<String, Integer> lines = new HashMap<>();
     private final Set<String> refused = new HashSet<>();
+    private final boolean holdsSecrets;
+    private final Function<Problem, RuntimeException> failure;
 
     public Problems(String file) {
+        this(file, false, null);
+    }
+
+    private Problems(String file, boolean holdsSecrets, Function<Problem, RuntimeException> failure) {
         this.file = file;
+        this.holdsSecrets = holdsSecrets;
+        this.failure = failure;
+    }
+
+    /** Like these, but none quotes a value or the parser, because any part of a broken line may be a secret. */
+    public Problems withoutValues() {
+        return new Problems(file, true, failure);
+    }
+
+    /** Like these, but the first one is thrown. */
+    public Problems throwing(Function<Problem, RuntimeException> exception) {
+        return new Problems(file, holdsSecrets, exception);
+    }
+
+    /** New ones for a part of the file, which are collected. */
+    Problems apart() {
+        return throwing(null);
+    }
+
+    boolean holdsSecrets() {
+        return holdsSecrets;
+    }
+
+    String file() {
+        return file;
     }
 
     /** Remembers where a field stands. */
@@ -37,7 +69,10 @@ public final class Problems {
     }
 
     public void addAt(int line, String field, String value, String rule) {
-        Problem problem = new Problem(file, line, field, value, rule);
+        Problem problem = new Problem(file, line, field, holdsSecrets ? null : value, rule);
+        if (failure != null) {
+            throw failure.apply(problem);
+        }
         if (found.size() < MOST && !found.contains(problem)) {
             found.add(problem);
         }
@@ -77,7 +112,7 @@ public final class Problems {
     }
 
     /** The line of the field, or of the closest field around it. */
-    private int lineOf(String field) {
+    int lineOf(String field) {
         String path = field;
         while (!path.isEmpty()) {
             Integer line = lines.get(path);

@@ -14,30 +14,31 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 public final class YamlDocument {
 
+    private static final String ADVICE = "is not YAML. Indent with spaces, replace no-break spaces, "
+            + "and put a value with special characters in single quotes";
+
     private YamlDocument() {
     }
 
-    /** The root of the document, or empty with the problem collected. */
-    public static Optional<Node> parse(String file, String text, int mostCharacters, Problems problems) {
-        return parse(file, text, mostCharacters, "infra/examples/guest.yaml", problems);
-    }
-
-    /** @param example the file to begin with, for a document that is empty */
-    public static Optional<Node> parse(String file, String text, int mostCharacters, String example, Problems problems) {
-        LoadSettings settings = LoadSettings.builder()
-                .setLabel(file).setCodePointLimit(mostCharacters).setMaxAliasesForCollections(10).build();
+    /**
+     * The top of the document, or empty with the problem collected.
+     *
+     * @param example the file to begin with, for a document that is empty
+     */
+    public static Optional<YamlSection> parse(String text, String example, Problems problems) {
+        LoadSettings settings = LoadSettings.builder().setLabel(problems.file()).build();
         try {
             Optional<Node> root = new Compose(settings).composeString(text);
             root.ifPresentOrElse(
                     node -> problems.locate("", YamlSection.lineOf(node)),
                     () -> problems.addAt(0, "", null, "is empty: begin with " + example));
-            return root;
+            return root.map(node -> YamlSection.of(node, "", problems));
         } catch (MarkedYamlEngineException broken) {
             int line = broken.getProblemMark().map(Mark::getLine).orElse(-1) + 1;
             String context = broken.getContext() == null ? "" : " " + broken.getContext();
-            problems.addAt(line, "", null, "is not YAML:%s %s".formatted(context, broken.getProblem()));
+            problems.addAt(line, "", null, problems.holdsSecrets() ? ADVICE : "is not YAML:%s %s".formatted(context, broken.getProblem()));
         } catch (YamlEngineException broken) {
-            problems.addAt(0, "", null, "is not YAML: " + broken.getMessage());
+            problems.addAt(0, "", null, problems.holdsSecrets() ? ADVICE : "is not YAML: " + broken.getMessage());
         } catch (StackOverflowError tooDeep) {
             // The parser recurses once for each bracket, and a few thousand of them fit into a small file.
             problems.addAt(0, "", null, "is nested too deeply");

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -30,6 +31,11 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 public final class YamlSection {
 
+    /** In a file with secrets, a name of another form is not shown: it may be the rest of a broken line. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_-]{1,24}");
+
+    private static final String TWICE = "is given twice: keep one of them";
+
     private final String path;
     private final Problems problems;
     private final Map<String, Node> fields = new LinkedHashMap<>();
@@ -41,7 +47,7 @@ public final class YamlSection {
     }
 
     /** The section of a node that should be a mapping; an empty section if it is not. */
-    public static YamlSection of(Node node, String path, Problems problems) {
+    static YamlSection of(Node node, String path, Problems problems) {
         YamlSection section = new YamlSection(path, problems);
         if (node instanceof MappingNode mapping) {
             mapping.getValue().forEach(section::take);
@@ -56,6 +62,60 @@ public final class YamlSection {
         if (!fields.containsKey(field)) {
             refuse(field, null, "is missing: " + remedy);
         }
+    }
+
+    /**
+     * Refuses all fields but these. The file may spell them in any letter case, with or without blanks, - and _.
+     *
+     * @return this section
+     */
+    public YamlSection only(String... known) {
+        asked.addAll(List.of(known));
+        for (String written : names()) {
+            String field = Stream.of(known).filter(written.replaceAll("[-_ ]", "")::equalsIgnoreCase).findFirst().orElse(written);
+            int line = problems.lineOf(full(written));
+            if (!field.equals(written) && fields.putIfAbsent(field, fields.remove(written)) != null) {
+                problems.addAt(Math.max(line, line(field)), full(field), null, TWICE);
+            }
+            problems.locate(full(field), line);
+        }
+        end();
+        return this;
+    }
+
+    /** A scalar as it is written, also the word null. One that is blank is refused. */
+    public Optional<String> written(String field) {
+        return Optional.ofNullable(ask(field)).flatMap(node -> written(field, node));
+    }
+
+    /** The same for a list of them, or one. */
+    public List<String> writtenList(String field) {
+        return ask(field) instanceof SequenceNode list
+                ? list.getValue().stream().flatMap(node -> written(field, node).stream()).toList()
+                : written(field).stream().toList();
+    }
+
+    private Optional<String> written(String field, Node node) {
+        if (node instanceof ScalarNode scalar && !scalar.getValue().isBlank()) {
+            return Optional.of(scalar.getValue());
+        }
+        refuse(field, null, "must have one value. Put it in single quotes, or remove the field");
+        return Optional.empty();
+    }
+
+    /** Whether YAML took a first word that begins with &amp; or ! for an anchor or a tag, so that the value lacks it. */
+    public boolean hasMarkup(String field) {
+        return fields.get(field) instanceof Node node && (node.getAnchor().isPresent() || node.getTag().getValue().startsWith("!"));
+    }
+
+    /** The line of a field, or of this section if it is missing. */
+    public int line(String field) {
+        return problems.lineOf(full(field));
+    }
+
+    /** What is wrong so far. */
+    public Problems problems() {
+        return problems;
     }
 
     /** Text of a scalar; {@code otherwise} if the field is missing or empty. */
@@ -164,6 +224,15 @@ public final class YamlSection {
 
     /** A sequence of mappings; empty if the field is missing. */
     public List<YamlSection> sections(String field) {
+        return sections(field, () -> problems);
+    }
+
+    /** The same, each with {@link #problems} of its own, so that one that is broken does not hide the others. */
+    public List<YamlSection> sectionsApart(String field) {
+        return sections(field, problems::apart);
+    }
+
+    private List<YamlSection> sections(String field, Supplier<Problems> ofEntry) {
         Node node = ask(field);
         if (node == null) {
             return List.of();
@@ -176,8 +245,9 @@ public final class YamlSection {
         for (int i = 0; i < sequence.getValue().size(); i++) {
             String entry = full("%s[%d]".formatted(field, i));
             Node value = sequence.getValue().get(i);
-            problems.locate(entry, lineOf(value));
-            sections.add(of(value, entry, problems));
+            Problems its = ofEntry.get();
+            its.locate(entry, lineOf(value));
+            sections.add(of(value, entry, its));
         }
         return sections;
     }
@@ -229,7 +299,7 @@ public final class YamlSection {
         fields.forEach((field, node) -> {
             if (!asked.contains(field)) {
                 String meant = NearestName.of(field, asked).map(" Did you mean %s?"::formatted).orElse("");
-                problems.add(full(field), null, "is not a known field.%s Known fields: %s".formatted(
+                problems.addAt(line(field), shownName(field), null, "is not a known field.%s Known fields: %s".formatted(
                         meant, String.join(", ", asked)));
             }
         });
@@ -247,7 +317,7 @@ public final class YamlSection {
         }
         String field = name.getValue();
         if (fields.putIfAbsent(field, entry.getValueNode()) != null) {
-            problems.addAt(lineOf(key), full(field), null, "is given twice: keep one of them");
+            problems.addAt(lineOf(key), shownName(field), null, TWICE);
         }
         problems.locate(full(field), lineOf(key));
     }
@@ -274,7 +344,12 @@ public final class YamlSection {
         return fields.get(field);
     }
 
-    private String full(String field) {
+    private String shownName(String field) {
+        return problems.holdsSecrets() && !PLAIN_NAME.matcher(field).matches() ? "this" : full(field);
+    }
+
+    /** The path of a field, as problems name it. */
+    public String full(String field) {
         return path.isEmpty() ? field : path + "." + field;
     }
 
