@@ -2419,7 +2419,7 @@ components:
                             type: array
                             items: string
                           doc: 'Program and arguments, not a shell line: 1 to 256 of them, together at most 16,384 characters.
-                            None: it is a virtual machine.'
+                            Placeholders are expanded. A virtual machine has none.'
                         - name: environment
                           type:
                             type: map
@@ -2442,8 +2442,8 @@ components:
                           type:
                             - 'null'
                             - string
-                          doc: 'IPv4 address of its own, bound on whichever node it runs. Null: the cluster assigns one when
-                            the guest is added.'
+                          doc: 'IPv4 address of its own, bound on whichever node it runs. For a machine on a bridge it only
+                            tells the probe where to ask. Null: the cluster assigns one, or it is that of its node.'
                           default: null
                         - name: port
                           type: int
@@ -2469,12 +2469,14 @@ components:
                                         doc: A probe without an answer for this long has failed, in milliseconds, 50 to 60000.
                                       - name: failuresBeforeDown
                                         type: int
-                                        doc: Failed probes in a row after which a guest that has answered counts as down,
-                                          1 to 100.
+                                        doc: Silent probes in a row after which a program that has answered is restarted,
+                                          1 to 100. Silence does not count while Holdfast freezes, snapshots or restores the
+                                          guest.
                                       - name: startWithinMs
                                         type: long
-                                        doc: A guest that has not answered this long after its start counts as down, in milliseconds,
-                                          1000 to 3600000.
+                                        doc: Time for its first answer after a start, a machine's reboot or a changed probe,
+                                          in milliseconds, 1000 to 3600000. Each failed start doubles it, up to an hour, so
+                                          that a database can finish a long recovery.
                                   doc: When to probe, and when silence counts.
                             - type: record
                               name: ProbeSpecHttp
@@ -2511,8 +2513,8 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Password of that user, stored in clear: use one that can do nothing but run the query.
-                                    Null: the database wants none.'
+                                  doc: 'Password of that user, stored in clear unless it is secret-file:PATH. Use one that
+                                    can do nothing but run the query. Null: the database wants none.'
                                   default: null
                                 - name: query
                                   type: string
@@ -2593,11 +2595,14 @@ components:
                               - name: intervalMs
                                 type: long
                                 doc: 'From one snapshot to the next, in milliseconds, 1000 to 86400000: roughly the data that
-                                  a lost node costs.'
+                                  a lost node costs. A slow transfer does not stretch it. After a stall, the node takes one
+                                  snapshot at once and counts the skipped ones as missed. Each guest''s schedule is shifted
+                                  by up to a tenth of it, five seconds at most, so that guests are not paused together.'
                               - name: maxPauseMs
                                 type: long
                                 doc: A snapshot for which the guest would have to be paused longer is dropped, in milliseconds,
-                                  10 to 2000.
+                                  10 to 2000. That counts as a failure, and doctor reports three in a row. After a pause or
+                                  a hook, the next snapshot waits for a quarter of that time, ten seconds at most.
                               - name: keep
                                 type: int
                                 doc: Snapshots kept at the node that runs the guest, 1 to 100.
@@ -2608,8 +2613,9 @@ components:
                                 type:
                                   - 'null'
                                   - long
-                                doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000 or more.
-                                  Null: never.'
+                                doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000 or more,
+                                  but only while its guest runs. That time does not pass while the cluster is down, and it
+                                  starts again after a restart of all nodes. Null: never.'
                                 default: null
                               - name: hook
                                 type:
@@ -2623,13 +2629,15 @@ components:
                                         type:
                                           type: array
                                           items: string
-                                        doc: Program and arguments, run to its end before the guest is paused.
+                                        doc: Program and arguments, run to its end before the guest is paused. Failed probes
+                                          do not count from here to the end of thaw, for 5 minutes at most. After an agent's
+                                          freeze or thaw has failed, they do not count for up to a minute.
                                       - name: thaw
                                         type:
                                           type: array
                                           items: string
                                         doc: Program and arguments, run once the guest runs again, also if freezing failed;
-                                          empty for none.
+                                          empty for none. If it fails, it is not repeated before the next snapshot.
                                       - name: timeoutMs
                                         type: long
                                         doc: A command that takes longer is killed and has failed, in milliseconds, 100 to
@@ -2651,7 +2659,7 @@ components:
                                   type: array
                                   items: string
                                 doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one of them
-                                  and the others get replicas. Default: empty, which means all nodes.'
+                                  and the others get replicas. Empty means all nodes.'
                                 default: []
                               - name: hookTimeoutMs
                                 type:
@@ -2701,8 +2709,10 @@ components:
                                   allowed.
                               - name: failback
                                 type: boolean
-                                doc: 'True if a running guest is to move to a preferred node that has come back, which is
-                                  a short outage each time. Default: false, it stays where it is.'
+                                doc: 'True: a running guest returns to the first preferred node that can take it, once it
+                                  has run for a minute and that node has a replica of this run. That is a short outage each
+                                  time. It does not return to a node where it failed. False: it stays where it is after a
+                                  failover.'
                                 default: false
                               - name: leaveUnfitPool
                                 type: boolean
@@ -2712,8 +2722,8 @@ components:
                           doc: Where it may run.
                         - name: stopGraceMs
                           type: long
-                          doc: In an orderly stop, the time from SIGTERM, or a machine's power button, to SIGKILL, in milliseconds,
-                            0 to 600000.
+                          doc: In an orderly stop, the time from SIGTERM to SIGKILL, in milliseconds, 0 to 600000. A machine's
+                            power button is pressed every five seconds instead, and a machine that names none gets 120000.
                         - name: drill
                           type:
                             type: enum
@@ -2736,10 +2746,11 @@ components:
                               fields:
                                 - name: interfaceName
                                   type: string
-                                  doc: Network interface of that name on every node that may run it, 1 to 15 characters.
+                                  doc: Network interface to which the node adds the address while the guest runs, 1 to 15
+                                    characters. Every node that may run it needs one of that name.
                                 - name: prefix
                                   type: int
-                                  doc: Length of the address's network in bits, 1 to 32.
+                                  doc: With an interface it needs the length of its network, 1 to 32, as in 10.77.0.50/24.
                           doc: 'Where the machine that runs it adds its address while it runs. Null: nowhere; the address
                             is there, or of the loopback.'
                           default: null
@@ -2752,7 +2763,9 @@ components:
                               fields:
                                 - name: user
                                   type: string
-                                  doc: User, 1 to 32 characters; which number a name stands for is each node's to say.
+                                  doc: Account that its processes run as, by name or number, 1 to 32 characters. The node
+                                    must run as root and know it. Without one, a program runs as the node does, and a node
+                                    that is root runs QEMU as user and group 60999, which need no account.
                                 - name: group
                                   type:
                                     - 'null'
@@ -2772,13 +2785,16 @@ components:
                                   type:
                                     - 'null'
                                     - long
-                                  doc: 'Memory in bytes, 16 MiB to 64 TiB. Null: no limit.'
+                                  doc: 'Memory in bytes for all its processes together, 16 MiB to 64 TiB. It needs cgroup
+                                    v2, which the package''s unit has; elsewhere the guest runs without limits, and its log
+                                    says so. Null: no limit.'
                                   default: null
                                 - name: milliCpus
                                   type:
                                     - 'null'
                                     - int
-                                  doc: 'Thousandths of a processor, 10 to 4096000. Null: no limit.'
+                                  doc: 'Processors for all its processes together, 0.01 to 4096; the log holds thousandths.
+                                    It needs cgroup v2 too. Null: no limit.'
                                   default: null
                           doc: 'What its processes may take of the machine. Null: whatever there is.'
                           default: null
@@ -2791,19 +2807,20 @@ components:
                               fields:
                                 - name: memoryBytes
                                   type: long
-                                  doc: Memory in bytes, 64 MiB to 16 TiB.
+                                  doc: Memory in bytes, 64 MiB to 16 TiB. QEMU takes about 130 MiB more.
                                 - name: cpus
                                   type: int
                                   doc: Processors, 1 to 288.
                                 - name: cpu
                                   type: string
-                                  doc: 'Model of the processor, the same on every node; "host": that of the node.'
+                                  doc: Model of the processor that all its nodes have, such as Westmere; host is that of the
+                                    node. An emulated machine that names none gets max.
                                 - name: type
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Versioned type of the machine, for example pc-q35-7.2. Null: the newest that the node
-                                    which starts it knows.'
+                                  doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows. Null: the
+                                    newest that the node which starts it knows.'
                                   default: null
                                 - name: firmware
                                   type:
@@ -2814,7 +2831,7 @@ components:
                                     symbols:
                                       - BIOS
                                       - UEFI
-                                  doc: What boots it.
+                                  doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
                                 - name: disks
                                   type:
                                     type: array
@@ -2825,8 +2842,9 @@ components:
                                       fields:
                                         - name: file
                                           type: string
-                                          doc: Raw image in the guest's data folder, by its path in there; for a disc also
-                                            an absolute path, which is looked for on the node that runs the machine.
+                                          doc: 'Raw image, by its path in the guest''s data folder. A machine has 1 to 32,
+                                            in boot order. A cdrom may have an absolute path: on a node that lacks it the
+                                            drive is empty, and the start fails only if nothing else boots.'
                                         - name: bus
                                           type:
                                             type: enum
@@ -2837,7 +2855,7 @@ components:
                                               - VIRTIO
                                               - SCSI
                                               - SATA
-                                          doc: How the machine sees it.
+                                          doc: How the machine sees it. A cdrom that names none gets sata.
                                         - name: kind
                                           type:
                                             type: enum
@@ -2852,7 +2870,10 @@ components:
                                           type:
                                             - 'null'
                                             - long
-                                          doc: 'An empty disk of this size is made if there is none. Null: it has to be there.'
+                                          doc: 'Size in bytes, 1 MiB to 64 TiB. A sparse disk is made if the file is missing.
+                                            A larger size grows the disk while the machine runs, or else at its next start;
+                                            on directories, the next snapshot then reads the whole disk. A smaller one is
+                                            refused. Null: the file has to be there.'
                                           default: null
                                   doc: 1 to 32 disks, in the order in which they are tried at boot.
                                 - name: network
@@ -2867,13 +2888,16 @@ components:
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Bridge of that name on every node that may run it. Null: ports are forwarded.'
+                                          doc: 'Bridge of that name on every node that may run it. The machine configures
+                                            its own address. It has at most 8 cards. Null: ports are forwarded.'
                                           default: null
                                         - name: forward
                                           type:
                                             type: map
                                             values: int
-                                          doc: 'Port at the guest''s address to the port inside. Empty: it is on a bridge.'
+                                          doc: 'Ports at the guest''s address that lead to ports inside, as {8080: 80}, at
+                                            most 64. This needs no bridge or rights. The machine has 10.0.2.15/24 and reaches
+                                            nothing outside. Empty: it is on a bridge.'
                                         - name: mac
                                           type:
                                             - 'null'
@@ -2918,7 +2942,9 @@ components:
                                   doc: Who executes its instructions.
                                 - name: freeze
                                   type: boolean
-                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot. If that
+                                    exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
+                                    as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
                                   default: true
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
@@ -2934,7 +2960,7 @@ components:
                                   doc: Name of the target. Its address and password are in a file on each node.
                                 - name: everyMs
                                   type: long
-                                  doc: Log time from one backup to the next, in milliseconds.
+                                  doc: Log time from one backup to the next, in milliseconds, 10000 to 31622400000.
                                 - name: keep
                                   type:
                                     type: record
@@ -2968,7 +2994,8 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC, but a file with a time of day
+                                    gets the zone of the machine that reads it.'
                                   default: null
                           doc: 'Where and how often it is backed up. Null: never.'
                           default: null
@@ -3632,7 +3659,7 @@ components:
                             type: array
                             items: string
                           doc: 'Program and arguments, not a shell line: 1 to 256 of them, together at most 16,384 characters.
-                            None: it is a virtual machine.'
+                            Placeholders are expanded. A virtual machine has none.'
                         - name: environment
                           type:
                             type: map
@@ -3655,8 +3682,8 @@ components:
                           type:
                             - 'null'
                             - string
-                          doc: 'IPv4 address of its own, bound on whichever node it runs. Null: the cluster assigns one when
-                            the guest is added.'
+                          doc: 'IPv4 address of its own, bound on whichever node it runs. For a machine on a bridge it only
+                            tells the probe where to ask. Null: the cluster assigns one, or it is that of its node.'
                           default: null
                         - name: port
                           type: int
@@ -3682,12 +3709,14 @@ components:
                                         doc: A probe without an answer for this long has failed, in milliseconds, 50 to 60000.
                                       - name: failuresBeforeDown
                                         type: int
-                                        doc: Failed probes in a row after which a guest that has answered counts as down,
-                                          1 to 100.
+                                        doc: Silent probes in a row after which a program that has answered is restarted,
+                                          1 to 100. Silence does not count while Holdfast freezes, snapshots or restores the
+                                          guest.
                                       - name: startWithinMs
                                         type: long
-                                        doc: A guest that has not answered this long after its start counts as down, in milliseconds,
-                                          1000 to 3600000.
+                                        doc: Time for its first answer after a start, a machine's reboot or a changed probe,
+                                          in milliseconds, 1000 to 3600000. Each failed start doubles it, up to an hour, so
+                                          that a database can finish a long recovery.
                                   doc: When to probe, and when silence counts.
                             - type: record
                               name: ProbeSpecHttp
@@ -3724,8 +3753,8 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Password of that user, stored in clear: use one that can do nothing but run the query.
-                                    Null: the database wants none.'
+                                  doc: 'Password of that user, stored in clear unless it is secret-file:PATH. Use one that
+                                    can do nothing but run the query. Null: the database wants none.'
                                   default: null
                                 - name: query
                                   type: string
@@ -3806,11 +3835,14 @@ components:
                               - name: intervalMs
                                 type: long
                                 doc: 'From one snapshot to the next, in milliseconds, 1000 to 86400000: roughly the data that
-                                  a lost node costs.'
+                                  a lost node costs. A slow transfer does not stretch it. After a stall, the node takes one
+                                  snapshot at once and counts the skipped ones as missed. Each guest''s schedule is shifted
+                                  by up to a tenth of it, five seconds at most, so that guests are not paused together.'
                               - name: maxPauseMs
                                 type: long
                                 doc: A snapshot for which the guest would have to be paused longer is dropped, in milliseconds,
-                                  10 to 2000.
+                                  10 to 2000. That counts as a failure, and doctor reports three in a row. After a pause or
+                                  a hook, the next snapshot waits for a quarter of that time, ten seconds at most.
                               - name: keep
                                 type: int
                                 doc: Snapshots kept at the node that runs the guest, 1 to 100.
@@ -3821,8 +3853,9 @@ components:
                                 type:
                                   - 'null'
                                   - long
-                                doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000 or more.
-                                  Null: never.'
+                                doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000 or more,
+                                  but only while its guest runs. That time does not pass while the cluster is down, and it
+                                  starts again after a restart of all nodes. Null: never.'
                                 default: null
                               - name: hook
                                 type:
@@ -3836,13 +3869,15 @@ components:
                                         type:
                                           type: array
                                           items: string
-                                        doc: Program and arguments, run to its end before the guest is paused.
+                                        doc: Program and arguments, run to its end before the guest is paused. Failed probes
+                                          do not count from here to the end of thaw, for 5 minutes at most. After an agent's
+                                          freeze or thaw has failed, they do not count for up to a minute.
                                       - name: thaw
                                         type:
                                           type: array
                                           items: string
                                         doc: Program and arguments, run once the guest runs again, also if freezing failed;
-                                          empty for none.
+                                          empty for none. If it fails, it is not repeated before the next snapshot.
                                       - name: timeoutMs
                                         type: long
                                         doc: A command that takes longer is killed and has failed, in milliseconds, 100 to
@@ -3864,7 +3899,7 @@ components:
                                   type: array
                                   items: string
                                 doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one of them
-                                  and the others get replicas. Default: empty, which means all nodes.'
+                                  and the others get replicas. Empty means all nodes.'
                                 default: []
                               - name: hookTimeoutMs
                                 type:
@@ -3914,8 +3949,10 @@ components:
                                   allowed.
                               - name: failback
                                 type: boolean
-                                doc: 'True if a running guest is to move to a preferred node that has come back, which is
-                                  a short outage each time. Default: false, it stays where it is.'
+                                doc: 'True: a running guest returns to the first preferred node that can take it, once it
+                                  has run for a minute and that node has a replica of this run. That is a short outage each
+                                  time. It does not return to a node where it failed. False: it stays where it is after a
+                                  failover.'
                                 default: false
                               - name: leaveUnfitPool
                                 type: boolean
@@ -3925,8 +3962,8 @@ components:
                           doc: Where it may run.
                         - name: stopGraceMs
                           type: long
-                          doc: In an orderly stop, the time from SIGTERM, or a machine's power button, to SIGKILL, in milliseconds,
-                            0 to 600000.
+                          doc: In an orderly stop, the time from SIGTERM to SIGKILL, in milliseconds, 0 to 600000. A machine's
+                            power button is pressed every five seconds instead, and a machine that names none gets 120000.
                         - name: drill
                           type:
                             type: enum
@@ -3949,10 +3986,11 @@ components:
                               fields:
                                 - name: interfaceName
                                   type: string
-                                  doc: Network interface of that name on every node that may run it, 1 to 15 characters.
+                                  doc: Network interface to which the node adds the address while the guest runs, 1 to 15
+                                    characters. Every node that may run it needs one of that name.
                                 - name: prefix
                                   type: int
-                                  doc: Length of the address's network in bits, 1 to 32.
+                                  doc: With an interface it needs the length of its network, 1 to 32, as in 10.77.0.50/24.
                           doc: 'Where the machine that runs it adds its address while it runs. Null: nowhere; the address
                             is there, or of the loopback.'
                           default: null
@@ -3965,7 +4003,9 @@ components:
                               fields:
                                 - name: user
                                   type: string
-                                  doc: User, 1 to 32 characters; which number a name stands for is each node's to say.
+                                  doc: Account that its processes run as, by name or number, 1 to 32 characters. The node
+                                    must run as root and know it. Without one, a program runs as the node does, and a node
+                                    that is root runs QEMU as user and group 60999, which need no account.
                                 - name: group
                                   type:
                                     - 'null'
@@ -3985,13 +4025,16 @@ components:
                                   type:
                                     - 'null'
                                     - long
-                                  doc: 'Memory in bytes, 16 MiB to 64 TiB. Null: no limit.'
+                                  doc: 'Memory in bytes for all its processes together, 16 MiB to 64 TiB. It needs cgroup
+                                    v2, which the package''s unit has; elsewhere the guest runs without limits, and its log
+                                    says so. Null: no limit.'
                                   default: null
                                 - name: milliCpus
                                   type:
                                     - 'null'
                                     - int
-                                  doc: 'Thousandths of a processor, 10 to 4096000. Null: no limit.'
+                                  doc: 'Processors for all its processes together, 0.01 to 4096; the log holds thousandths.
+                                    It needs cgroup v2 too. Null: no limit.'
                                   default: null
                           doc: 'What its processes may take of the machine. Null: whatever there is.'
                           default: null
@@ -4004,19 +4047,20 @@ components:
                               fields:
                                 - name: memoryBytes
                                   type: long
-                                  doc: Memory in bytes, 64 MiB to 16 TiB.
+                                  doc: Memory in bytes, 64 MiB to 16 TiB. QEMU takes about 130 MiB more.
                                 - name: cpus
                                   type: int
                                   doc: Processors, 1 to 288.
                                 - name: cpu
                                   type: string
-                                  doc: 'Model of the processor, the same on every node; "host": that of the node.'
+                                  doc: Model of the processor that all its nodes have, such as Westmere; host is that of the
+                                    node. An emulated machine that names none gets max.
                                 - name: type
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Versioned type of the machine, for example pc-q35-7.2. Null: the newest that the node
-                                    which starts it knows.'
+                                  doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows. Null: the
+                                    newest that the node which starts it knows.'
                                   default: null
                                 - name: firmware
                                   type:
@@ -4027,7 +4071,7 @@ components:
                                     symbols:
                                       - BIOS
                                       - UEFI
-                                  doc: What boots it.
+                                  doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
                                 - name: disks
                                   type:
                                     type: array
@@ -4038,8 +4082,9 @@ components:
                                       fields:
                                         - name: file
                                           type: string
-                                          doc: Raw image in the guest's data folder, by its path in there; for a disc also
-                                            an absolute path, which is looked for on the node that runs the machine.
+                                          doc: 'Raw image, by its path in the guest''s data folder. A machine has 1 to 32,
+                                            in boot order. A cdrom may have an absolute path: on a node that lacks it the
+                                            drive is empty, and the start fails only if nothing else boots.'
                                         - name: bus
                                           type:
                                             type: enum
@@ -4050,7 +4095,7 @@ components:
                                               - VIRTIO
                                               - SCSI
                                               - SATA
-                                          doc: How the machine sees it.
+                                          doc: How the machine sees it. A cdrom that names none gets sata.
                                         - name: kind
                                           type:
                                             type: enum
@@ -4065,7 +4110,10 @@ components:
                                           type:
                                             - 'null'
                                             - long
-                                          doc: 'An empty disk of this size is made if there is none. Null: it has to be there.'
+                                          doc: 'Size in bytes, 1 MiB to 64 TiB. A sparse disk is made if the file is missing.
+                                            A larger size grows the disk while the machine runs, or else at its next start;
+                                            on directories, the next snapshot then reads the whole disk. A smaller one is
+                                            refused. Null: the file has to be there.'
                                           default: null
                                   doc: 1 to 32 disks, in the order in which they are tried at boot.
                                 - name: network
@@ -4080,13 +4128,16 @@ components:
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Bridge of that name on every node that may run it. Null: ports are forwarded.'
+                                          doc: 'Bridge of that name on every node that may run it. The machine configures
+                                            its own address. It has at most 8 cards. Null: ports are forwarded.'
                                           default: null
                                         - name: forward
                                           type:
                                             type: map
                                             values: int
-                                          doc: 'Port at the guest''s address to the port inside. Empty: it is on a bridge.'
+                                          doc: 'Ports at the guest''s address that lead to ports inside, as {8080: 80}, at
+                                            most 64. This needs no bridge or rights. The machine has 10.0.2.15/24 and reaches
+                                            nothing outside. Empty: it is on a bridge.'
                                         - name: mac
                                           type:
                                             - 'null'
@@ -4131,7 +4182,9 @@ components:
                                   doc: Who executes its instructions.
                                 - name: freeze
                                   type: boolean
-                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot. If that
+                                    exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
+                                    as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
                                   default: true
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
@@ -4147,7 +4200,7 @@ components:
                                   doc: Name of the target. Its address and password are in a file on each node.
                                 - name: everyMs
                                   type: long
-                                  doc: Log time from one backup to the next, in milliseconds.
+                                  doc: Log time from one backup to the next, in milliseconds, 10000 to 31622400000.
                                 - name: keep
                                   type:
                                     type: record
@@ -4181,7 +4234,8 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC, but a file with a time of day
+                                    gets the zone of the machine that reads it.'
                                   default: null
                           doc: 'Where and how often it is backed up. Null: never.'
                           default: null
@@ -6525,7 +6579,7 @@ components:
                                     type: array
                                     items: string
                                   doc: 'Program and arguments, not a shell line: 1 to 256 of them, together at most 16,384
-                                    characters. None: it is a virtual machine.'
+                                    characters. Placeholders are expanded. A virtual machine has none.'
                                 - name: environment
                                   type:
                                     type: map
@@ -6549,8 +6603,9 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'IPv4 address of its own, bound on whichever node it runs. Null: the cluster assigns
-                                    one when the guest is added.'
+                                  doc: 'IPv4 address of its own, bound on whichever node it runs. For a machine on a bridge
+                                    it only tells the probe where to ask. Null: the cluster assigns one, or it is that of
+                                    its node.'
                                   default: null
                                 - name: port
                                   type: int
@@ -6577,12 +6632,14 @@ components:
                                                   50 to 60000.
                                               - name: failuresBeforeDown
                                                 type: int
-                                                doc: Failed probes in a row after which a guest that has answered counts as
-                                                  down, 1 to 100.
+                                                doc: Silent probes in a row after which a program that has answered is restarted,
+                                                  1 to 100. Silence does not count while Holdfast freezes, snapshots or restores
+                                                  the guest.
                                               - name: startWithinMs
                                                 type: long
-                                                doc: A guest that has not answered this long after its start counts as down,
-                                                  in milliseconds, 1000 to 3600000.
+                                                doc: Time for its first answer after a start, a machine's reboot or a changed
+                                                  probe, in milliseconds, 1000 to 3600000. Each failed start doubles it, up
+                                                  to an hour, so that a database can finish a long recovery.
                                           doc: When to probe, and when silence counts.
                                     - type: record
                                       name: ProbeSpecHttp
@@ -6619,8 +6676,8 @@ components:
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Password of that user, stored in clear: use one that can do nothing but run
-                                            the query. Null: the database wants none.'
+                                          doc: 'Password of that user, stored in clear unless it is secret-file:PATH. Use
+                                            one that can do nothing but run the query. Null: the database wants none.'
                                           default: null
                                         - name: query
                                           type: string
@@ -6701,11 +6758,16 @@ components:
                                       - name: intervalMs
                                         type: long
                                         doc: 'From one snapshot to the next, in milliseconds, 1000 to 86400000: roughly the
-                                          data that a lost node costs.'
+                                          data that a lost node costs. A slow transfer does not stretch it. After a stall,
+                                          the node takes one snapshot at once and counts the skipped ones as missed. Each
+                                          guest''s schedule is shifted by up to a tenth of it, five seconds at most, so that
+                                          guests are not paused together.'
                                       - name: maxPauseMs
                                         type: long
                                         doc: A snapshot for which the guest would have to be paused longer is dropped, in
-                                          milliseconds, 10 to 2000.
+                                          milliseconds, 10 to 2000. That counts as a failure, and doctor reports three in
+                                          a row. After a pause or a hook, the next snapshot waits for a quarter of that time,
+                                          ten seconds at most.
                                       - name: keep
                                         type: int
                                         doc: Snapshots kept at the node that runs the guest, 1 to 100.
@@ -6717,7 +6779,8 @@ components:
                                           - 'null'
                                           - long
                                         doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000
-                                          or more. Null: never.'
+                                          or more, but only while its guest runs. That time does not pass while the cluster
+                                          is down, and it starts again after a restart of all nodes. Null: never.'
                                         default: null
                                       - name: hook
                                         type:
@@ -6732,13 +6795,17 @@ components:
                                                 type:
                                                   type: array
                                                   items: string
-                                                doc: Program and arguments, run to its end before the guest is paused.
+                                                doc: Program and arguments, run to its end before the guest is paused. Failed
+                                                  probes do not count from here to the end of thaw, for 5 minutes at most.
+                                                  After an agent's freeze or thaw has failed, they do not count for up to
+                                                  a minute.
                                               - name: thaw
                                                 type:
                                                   type: array
                                                   items: string
                                                 doc: Program and arguments, run once the guest runs again, also if freezing
-                                                  failed; empty for none.
+                                                  failed; empty for none. If it fails, it is not repeated before the next
+                                                  snapshot.
                                               - name: timeoutMs
                                                 type: long
                                                 doc: A command that takes longer is killed and has failed, in milliseconds,
@@ -6761,7 +6828,7 @@ components:
                                           type: array
                                           items: string
                                         doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one
-                                          of them and the others get replicas. Default: empty, which means all nodes.'
+                                          of them and the others get replicas. Empty means all nodes.'
                                         default: []
                                       - name: hookTimeoutMs
                                         type:
@@ -6811,8 +6878,10 @@ components:
                                           must be allowed.
                                       - name: failback
                                         type: boolean
-                                        doc: 'True if a running guest is to move to a preferred node that has come back, which
-                                          is a short outage each time. Default: false, it stays where it is.'
+                                        doc: 'True: a running guest returns to the first preferred node that can take it,
+                                          once it has run for a minute and that node has a replica of this run. That is a
+                                          short outage each time. It does not return to a node where it failed. False: it
+                                          stays where it is after a failover.'
                                         default: false
                                       - name: leaveUnfitPool
                                         type: boolean
@@ -6822,8 +6891,9 @@ components:
                                   doc: Where it may run.
                                 - name: stopGraceMs
                                   type: long
-                                  doc: In an orderly stop, the time from SIGTERM, or a machine's power button, to SIGKILL,
-                                    in milliseconds, 0 to 600000.
+                                  doc: In an orderly stop, the time from SIGTERM to SIGKILL, in milliseconds, 0 to 600000.
+                                    A machine's power button is pressed every five seconds instead, and a machine that names
+                                    none gets 120000.
                                 - name: drill
                                   type:
                                     type: enum
@@ -6846,10 +6916,11 @@ components:
                                       fields:
                                         - name: interfaceName
                                           type: string
-                                          doc: Network interface of that name on every node that may run it, 1 to 15 characters.
+                                          doc: Network interface to which the node adds the address while the guest runs,
+                                            1 to 15 characters. Every node that may run it needs one of that name.
                                         - name: prefix
                                           type: int
-                                          doc: Length of the address's network in bits, 1 to 32.
+                                          doc: With an interface it needs the length of its network, 1 to 32, as in 10.77.0.50/24.
                                   doc: 'Where the machine that runs it adds its address while it runs. Null: nowhere; the
                                     address is there, or of the loopback.'
                                   default: null
@@ -6862,8 +6933,9 @@ components:
                                       fields:
                                         - name: user
                                           type: string
-                                          doc: User, 1 to 32 characters; which number a name stands for is each node's to
-                                            say.
+                                          doc: Account that its processes run as, by name or number, 1 to 32 characters. The
+                                            node must run as root and know it. Without one, a program runs as the node does,
+                                            and a node that is root runs QEMU as user and group 60999, which need no account.
                                         - name: group
                                           type:
                                             - 'null'
@@ -6883,13 +6955,16 @@ components:
                                           type:
                                             - 'null'
                                             - long
-                                          doc: 'Memory in bytes, 16 MiB to 64 TiB. Null: no limit.'
+                                          doc: 'Memory in bytes for all its processes together, 16 MiB to 64 TiB. It needs
+                                            cgroup v2, which the package''s unit has; elsewhere the guest runs without limits,
+                                            and its log says so. Null: no limit.'
                                           default: null
                                         - name: milliCpus
                                           type:
                                             - 'null'
                                             - int
-                                          doc: 'Thousandths of a processor, 10 to 4096000. Null: no limit.'
+                                          doc: 'Processors for all its processes together, 0.01 to 4096; the log holds thousandths.
+                                            It needs cgroup v2 too. Null: no limit.'
                                           default: null
                                   doc: 'What its processes may take of the machine. Null: whatever there is.'
                                   default: null
@@ -6902,19 +6977,20 @@ components:
                                       fields:
                                         - name: memoryBytes
                                           type: long
-                                          doc: Memory in bytes, 64 MiB to 16 TiB.
+                                          doc: Memory in bytes, 64 MiB to 16 TiB. QEMU takes about 130 MiB more.
                                         - name: cpus
                                           type: int
                                           doc: Processors, 1 to 288.
                                         - name: cpu
                                           type: string
-                                          doc: 'Model of the processor, the same on every node; "host": that of the node.'
+                                          doc: Model of the processor that all its nodes have, such as Westmere; host is that
+                                            of the node. An emulated machine that names none gets max.
                                         - name: type
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Versioned type of the machine, for example pc-q35-7.2. Null: the newest that
-                                            the node which starts it knows.'
+                                          doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows.
+                                            Null: the newest that the node which starts it knows.'
                                           default: null
                                         - name: firmware
                                           type:
@@ -6925,7 +7001,7 @@ components:
                                             symbols:
                                               - BIOS
                                               - UEFI
-                                          doc: What boots it.
+                                          doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
                                         - name: disks
                                           type:
                                             type: array
@@ -6936,8 +7012,10 @@ components:
                                               fields:
                                                 - name: file
                                                   type: string
-                                                  doc: Raw image in the guest's data folder, by its path in there; for a disc
-                                                    also an absolute path, which is looked for on the node that runs the machine.
+                                                  doc: 'Raw image, by its path in the guest''s data folder. A machine has
+                                                    1 to 32, in boot order. A cdrom may have an absolute path: on a node that
+                                                    lacks it the drive is empty, and the start fails only if nothing else
+                                                    boots.'
                                                 - name: bus
                                                   type:
                                                     type: enum
@@ -6948,7 +7026,7 @@ components:
                                                       - VIRTIO
                                                       - SCSI
                                                       - SATA
-                                                  doc: How the machine sees it.
+                                                  doc: How the machine sees it. A cdrom that names none gets sata.
                                                 - name: kind
                                                   type:
                                                     type: enum
@@ -6963,8 +7041,10 @@ components:
                                                   type:
                                                     - 'null'
                                                     - long
-                                                  doc: 'An empty disk of this size is made if there is none. Null: it has
-                                                    to be there.'
+                                                  doc: 'Size in bytes, 1 MiB to 64 TiB. A sparse disk is made if the file
+                                                    is missing. A larger size grows the disk while the machine runs, or else
+                                                    at its next start; on directories, the next snapshot then reads the whole
+                                                    disk. A smaller one is refused. Null: the file has to be there.'
                                                   default: null
                                           doc: 1 to 32 disks, in the order in which they are tried at boot.
                                         - name: network
@@ -6980,15 +7060,16 @@ components:
                                                   type:
                                                     - 'null'
                                                     - string
-                                                  doc: 'Bridge of that name on every node that may run it. Null: ports are
-                                                    forwarded.'
+                                                  doc: 'Bridge of that name on every node that may run it. The machine configures
+                                                    its own address. It has at most 8 cards. Null: ports are forwarded.'
                                                   default: null
                                                 - name: forward
                                                   type:
                                                     type: map
                                                     values: int
-                                                  doc: 'Port at the guest''s address to the port inside. Empty: it is on a
-                                                    bridge.'
+                                                  doc: 'Ports at the guest''s address that lead to ports inside, as {8080:
+                                                    80}, at most 64. This needs no bridge or rights. The machine has 10.0.2.15/24
+                                                    and reaches nothing outside. Empty: it is on a bridge.'
                                                 - name: mac
                                                   type:
                                                     - 'null'
@@ -7035,6 +7116,9 @@ components:
                                         - name: freeze
                                           type: boolean
                                           doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                            If that exceeds replication.hookTimeout, the snapshot is taken without it. A failed
+                                            thaw is repeated as soon as the agent answers. Without the freeze, the agent still
+                                            serves probes and moves.
                                           default: true
                                   doc: 'The virtual machine that it is. Null: it is a command.'
                                   default: null
@@ -7050,7 +7134,7 @@ components:
                                           doc: Name of the target. Its address and password are in a file on each node.
                                         - name: everyMs
                                           type: long
-                                          doc: Log time from one backup to the next, in milliseconds.
+                                          doc: Log time from one backup to the next, in milliseconds, 10000 to 31622400000.
                                         - name: keep
                                           type:
                                             type: record
@@ -7085,7 +7169,8 @@ components:
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                          doc: 'Time zone of that time, as Europe/Berlin. Null: UTC, but a file with a time
+                                            of day gets the zone of the machine that reads it.'
                                           default: null
                                   doc: 'Where and how often it is backed up. Null: never.'
                                   default: null
@@ -10640,7 +10725,7 @@ components:
                             type: array
                             items: string
                           doc: 'Program and arguments, not a shell line: 1 to 256 of them, together at most 16,384 characters.
-                            None: it is a virtual machine.'
+                            Placeholders are expanded. A virtual machine has none.'
                         - name: environment
                           type:
                             type: map
@@ -10663,8 +10748,8 @@ components:
                           type:
                             - 'null'
                             - string
-                          doc: 'IPv4 address of its own, bound on whichever node it runs. Null: the cluster assigns one when
-                            the guest is added.'
+                          doc: 'IPv4 address of its own, bound on whichever node it runs. For a machine on a bridge it only
+                            tells the probe where to ask. Null: the cluster assigns one, or it is that of its node.'
                           default: null
                         - name: port
                           type: int
@@ -10690,12 +10775,14 @@ components:
                                         doc: A probe without an answer for this long has failed, in milliseconds, 50 to 60000.
                                       - name: failuresBeforeDown
                                         type: int
-                                        doc: Failed probes in a row after which a guest that has answered counts as down,
-                                          1 to 100.
+                                        doc: Silent probes in a row after which a program that has answered is restarted,
+                                          1 to 100. Silence does not count while Holdfast freezes, snapshots or restores the
+                                          guest.
                                       - name: startWithinMs
                                         type: long
-                                        doc: A guest that has not answered this long after its start counts as down, in milliseconds,
-                                          1000 to 3600000.
+                                        doc: Time for its first answer after a start, a machine's reboot or a changed probe,
+                                          in milliseconds, 1000 to 3600000. Each failed start doubles it, up to an hour, so
+                                          that a database can finish a long recovery.
                                   doc: When to probe, and when silence counts.
                             - type: record
                               name: ProbeSpecHttp
@@ -10732,8 +10819,8 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Password of that user, stored in clear: use one that can do nothing but run the query.
-                                    Null: the database wants none.'
+                                  doc: 'Password of that user, stored in clear unless it is secret-file:PATH. Use one that
+                                    can do nothing but run the query. Null: the database wants none.'
                                   default: null
                                 - name: query
                                   type: string
@@ -10814,11 +10901,14 @@ components:
                               - name: intervalMs
                                 type: long
                                 doc: 'From one snapshot to the next, in milliseconds, 1000 to 86400000: roughly the data that
-                                  a lost node costs.'
+                                  a lost node costs. A slow transfer does not stretch it. After a stall, the node takes one
+                                  snapshot at once and counts the skipped ones as missed. Each guest''s schedule is shifted
+                                  by up to a tenth of it, five seconds at most, so that guests are not paused together.'
                               - name: maxPauseMs
                                 type: long
                                 doc: A snapshot for which the guest would have to be paused longer is dropped, in milliseconds,
-                                  10 to 2000.
+                                  10 to 2000. That counts as a failure, and doctor reports three in a row. After a pause or
+                                  a hook, the next snapshot waits for a quarter of that time, ten seconds at most.
                               - name: keep
                                 type: int
                                 doc: Snapshots kept at the node that runs the guest, 1 to 100.
@@ -10829,8 +10919,9 @@ components:
                                 type:
                                   - 'null'
                                   - long
-                                doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000 or more.
-                                  Null: never.'
+                                doc: 'A divergent branch is deleted after so much log time, in milliseconds, 3600000 or more,
+                                  but only while its guest runs. That time does not pass while the cluster is down, and it
+                                  starts again after a restart of all nodes. Null: never.'
                                 default: null
                               - name: hook
                                 type:
@@ -10844,13 +10935,15 @@ components:
                                         type:
                                           type: array
                                           items: string
-                                        doc: Program and arguments, run to its end before the guest is paused.
+                                        doc: Program and arguments, run to its end before the guest is paused. Failed probes
+                                          do not count from here to the end of thaw, for 5 minutes at most. After an agent's
+                                          freeze or thaw has failed, they do not count for up to a minute.
                                       - name: thaw
                                         type:
                                           type: array
                                           items: string
                                         doc: Program and arguments, run once the guest runs again, also if freezing failed;
-                                          empty for none.
+                                          empty for none. If it fails, it is not repeated before the next snapshot.
                                       - name: timeoutMs
                                         type: long
                                         doc: A command that takes longer is killed and has failed, in milliseconds, 100 to
@@ -10872,7 +10965,7 @@ components:
                                   type: array
                                   items: string
                                 doc: 'Names of the nodes that hold the volume, at least two: the guest runs on one of them
-                                  and the others get replicas. Default: empty, which means all nodes.'
+                                  and the others get replicas. Empty means all nodes.'
                                 default: []
                               - name: hookTimeoutMs
                                 type:
@@ -10922,8 +11015,10 @@ components:
                                   allowed.
                               - name: failback
                                 type: boolean
-                                doc: 'True if a running guest is to move to a preferred node that has come back, which is
-                                  a short outage each time. Default: false, it stays where it is.'
+                                doc: 'True: a running guest returns to the first preferred node that can take it, once it
+                                  has run for a minute and that node has a replica of this run. That is a short outage each
+                                  time. It does not return to a node where it failed. False: it stays where it is after a
+                                  failover.'
                                 default: false
                               - name: leaveUnfitPool
                                 type: boolean
@@ -10933,8 +11028,8 @@ components:
                           doc: Where it may run.
                         - name: stopGraceMs
                           type: long
-                          doc: In an orderly stop, the time from SIGTERM, or a machine's power button, to SIGKILL, in milliseconds,
-                            0 to 600000.
+                          doc: In an orderly stop, the time from SIGTERM to SIGKILL, in milliseconds, 0 to 600000. A machine's
+                            power button is pressed every five seconds instead, and a machine that names none gets 120000.
                         - name: drill
                           type:
                             type: enum
@@ -10957,10 +11052,11 @@ components:
                               fields:
                                 - name: interfaceName
                                   type: string
-                                  doc: Network interface of that name on every node that may run it, 1 to 15 characters.
+                                  doc: Network interface to which the node adds the address while the guest runs, 1 to 15
+                                    characters. Every node that may run it needs one of that name.
                                 - name: prefix
                                   type: int
-                                  doc: Length of the address's network in bits, 1 to 32.
+                                  doc: With an interface it needs the length of its network, 1 to 32, as in 10.77.0.50/24.
                           doc: 'Where the machine that runs it adds its address while it runs. Null: nowhere; the address
                             is there, or of the loopback.'
                           default: null
@@ -10973,7 +11069,9 @@ components:
                               fields:
                                 - name: user
                                   type: string
-                                  doc: User, 1 to 32 characters; which number a name stands for is each node's to say.
+                                  doc: Account that its processes run as, by name or number, 1 to 32 characters. The node
+                                    must run as root and know it. Without one, a program runs as the node does, and a node
+                                    that is root runs QEMU as user and group 60999, which need no account.
                                 - name: group
                                   type:
                                     - 'null'
@@ -10993,13 +11091,16 @@ components:
                                   type:
                                     - 'null'
                                     - long
-                                  doc: 'Memory in bytes, 16 MiB to 64 TiB. Null: no limit.'
+                                  doc: 'Memory in bytes for all its processes together, 16 MiB to 64 TiB. It needs cgroup
+                                    v2, which the package''s unit has; elsewhere the guest runs without limits, and its log
+                                    says so. Null: no limit.'
                                   default: null
                                 - name: milliCpus
                                   type:
                                     - 'null'
                                     - int
-                                  doc: 'Thousandths of a processor, 10 to 4096000. Null: no limit.'
+                                  doc: 'Processors for all its processes together, 0.01 to 4096; the log holds thousandths.
+                                    It needs cgroup v2 too. Null: no limit.'
                                   default: null
                           doc: 'What its processes may take of the machine. Null: whatever there is.'
                           default: null
@@ -11012,19 +11113,20 @@ components:
                               fields:
                                 - name: memoryBytes
                                   type: long
-                                  doc: Memory in bytes, 64 MiB to 16 TiB.
+                                  doc: Memory in bytes, 64 MiB to 16 TiB. QEMU takes about 130 MiB more.
                                 - name: cpus
                                   type: int
                                   doc: Processors, 1 to 288.
                                 - name: cpu
                                   type: string
-                                  doc: 'Model of the processor, the same on every node; "host": that of the node.'
+                                  doc: Model of the processor that all its nodes have, such as Westmere; host is that of the
+                                    node. An emulated machine that names none gets max.
                                 - name: type
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Versioned type of the machine, for example pc-q35-7.2. Null: the newest that the node
-                                    which starts it knows.'
+                                  doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows. Null: the
+                                    newest that the node which starts it knows.'
                                   default: null
                                 - name: firmware
                                   type:
@@ -11035,7 +11137,7 @@ components:
                                     symbols:
                                       - BIOS
                                       - UEFI
-                                  doc: What boots it.
+                                  doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
                                 - name: disks
                                   type:
                                     type: array
@@ -11046,8 +11148,9 @@ components:
                                       fields:
                                         - name: file
                                           type: string
-                                          doc: Raw image in the guest's data folder, by its path in there; for a disc also
-                                            an absolute path, which is looked for on the node that runs the machine.
+                                          doc: 'Raw image, by its path in the guest''s data folder. A machine has 1 to 32,
+                                            in boot order. A cdrom may have an absolute path: on a node that lacks it the
+                                            drive is empty, and the start fails only if nothing else boots.'
                                         - name: bus
                                           type:
                                             type: enum
@@ -11058,7 +11161,7 @@ components:
                                               - VIRTIO
                                               - SCSI
                                               - SATA
-                                          doc: How the machine sees it.
+                                          doc: How the machine sees it. A cdrom that names none gets sata.
                                         - name: kind
                                           type:
                                             type: enum
@@ -11073,7 +11176,10 @@ components:
                                           type:
                                             - 'null'
                                             - long
-                                          doc: 'An empty disk of this size is made if there is none. Null: it has to be there.'
+                                          doc: 'Size in bytes, 1 MiB to 64 TiB. A sparse disk is made if the file is missing.
+                                            A larger size grows the disk while the machine runs, or else at its next start;
+                                            on directories, the next snapshot then reads the whole disk. A smaller one is
+                                            refused. Null: the file has to be there.'
                                           default: null
                                   doc: 1 to 32 disks, in the order in which they are tried at boot.
                                 - name: network
@@ -11088,13 +11194,16 @@ components:
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Bridge of that name on every node that may run it. Null: ports are forwarded.'
+                                          doc: 'Bridge of that name on every node that may run it. The machine configures
+                                            its own address. It has at most 8 cards. Null: ports are forwarded.'
                                           default: null
                                         - name: forward
                                           type:
                                             type: map
                                             values: int
-                                          doc: 'Port at the guest''s address to the port inside. Empty: it is on a bridge.'
+                                          doc: 'Ports at the guest''s address that lead to ports inside, as {8080: 80}, at
+                                            most 64. This needs no bridge or rights. The machine has 10.0.2.15/24 and reaches
+                                            nothing outside. Empty: it is on a bridge.'
                                         - name: mac
                                           type:
                                             - 'null'
@@ -11139,7 +11248,9 @@ components:
                                   doc: Who executes its instructions.
                                 - name: freeze
                                   type: boolean
-                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                  doc: Whether its agent, if it has one, freezes its file systems for a snapshot. If that
+                                    exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
+                                    as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
                                   default: true
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
@@ -11155,7 +11266,7 @@ components:
                                   doc: Name of the target. Its address and password are in a file on each node.
                                 - name: everyMs
                                   type: long
-                                  doc: Log time from one backup to the next, in milliseconds.
+                                  doc: Log time from one backup to the next, in milliseconds, 10000 to 31622400000.
                                 - name: keep
                                   type:
                                     type: record
@@ -11189,7 +11300,8 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                  doc: 'Time zone of that time, as Europe/Berlin. Null: UTC, but a file with a time of day
+                                    gets the zone of the machine that reads it.'
                                   default: null
                           doc: 'Where and how often it is backed up. Null: never.'
                           default: null
@@ -13196,7 +13308,7 @@ components:
                                           type: array
                                           items: string
                                         doc: 'Program and arguments, not a shell line: 1 to 256 of them, together at most
-                                          16,384 characters. None: it is a virtual machine.'
+                                          16,384 characters. Placeholders are expanded. A virtual machine has none.'
                                       - name: environment
                                         type:
                                           type: map
@@ -13221,8 +13333,9 @@ components:
                                         type:
                                           - 'null'
                                           - string
-                                        doc: 'IPv4 address of its own, bound on whichever node it runs. Null: the cluster
-                                          assigns one when the guest is added.'
+                                        doc: 'IPv4 address of its own, bound on whichever node it runs. For a machine on a
+                                          bridge it only tells the probe where to ask. Null: the cluster assigns one, or it
+                                          is that of its node.'
                                         default: null
                                       - name: port
                                         type: int
@@ -13249,12 +13362,14 @@ components:
                                                         50 to 60000.
                                                     - name: failuresBeforeDown
                                                       type: int
-                                                      doc: Failed probes in a row after which a guest that has answered counts
-                                                        as down, 1 to 100.
+                                                      doc: Silent probes in a row after which a program that has answered
+                                                        is restarted, 1 to 100. Silence does not count while Holdfast freezes,
+                                                        snapshots or restores the guest.
                                                     - name: startWithinMs
                                                       type: long
-                                                      doc: A guest that has not answered this long after its start counts
-                                                        as down, in milliseconds, 1000 to 3600000.
+                                                      doc: Time for its first answer after a start, a machine's reboot or
+                                                        a changed probe, in milliseconds, 1000 to 3600000. Each failed start
+                                                        doubles it, up to an hour, so that a database can finish a long recovery.
                                                 doc: When to probe, and when silence counts.
                                           - type: record
                                             name: ProbeSpecHttp
@@ -13292,8 +13407,9 @@ components:
                                                 type:
                                                   - 'null'
                                                   - string
-                                                doc: 'Password of that user, stored in clear: use one that can do nothing
-                                                  but run the query. Null: the database wants none.'
+                                                doc: 'Password of that user, stored in clear unless it is secret-file:PATH.
+                                                  Use one that can do nothing but run the query. Null: the database wants
+                                                  none.'
                                                 default: null
                                               - name: query
                                                 type: string
@@ -13376,11 +13492,16 @@ components:
                                             - name: intervalMs
                                               type: long
                                               doc: 'From one snapshot to the next, in milliseconds, 1000 to 86400000: roughly
-                                                the data that a lost node costs.'
+                                                the data that a lost node costs. A slow transfer does not stretch it. After
+                                                a stall, the node takes one snapshot at once and counts the skipped ones as
+                                                missed. Each guest''s schedule is shifted by up to a tenth of it, five seconds
+                                                at most, so that guests are not paused together.'
                                             - name: maxPauseMs
                                               type: long
                                               doc: A snapshot for which the guest would have to be paused longer is dropped,
-                                                in milliseconds, 10 to 2000.
+                                                in milliseconds, 10 to 2000. That counts as a failure, and doctor reports
+                                                three in a row. After a pause or a hook, the next snapshot waits for a quarter
+                                                of that time, ten seconds at most.
                                             - name: keep
                                               type: int
                                               doc: Snapshots kept at the node that runs the guest, 1 to 100.
@@ -13392,7 +13513,9 @@ components:
                                                 - 'null'
                                                 - long
                                               doc: 'A divergent branch is deleted after so much log time, in milliseconds,
-                                                3600000 or more. Null: never.'
+                                                3600000 or more, but only while its guest runs. That time does not pass while
+                                                the cluster is down, and it starts again after a restart of all nodes. Null:
+                                                never.'
                                               default: null
                                             - name: hook
                                               type:
@@ -13408,12 +13531,16 @@ components:
                                                         type: array
                                                         items: string
                                                       doc: Program and arguments, run to its end before the guest is paused.
+                                                        Failed probes do not count from here to the end of thaw, for 5 minutes
+                                                        at most. After an agent's freeze or thaw has failed, they do not count
+                                                        for up to a minute.
                                                     - name: thaw
                                                       type:
                                                         type: array
                                                         items: string
                                                       doc: Program and arguments, run once the guest runs again, also if freezing
-                                                        failed; empty for none.
+                                                        failed; empty for none. If it fails, it is not repeated before the
+                                                        next snapshot.
                                                     - name: timeoutMs
                                                       type: long
                                                       doc: A command that takes longer is killed and has failed, in milliseconds,
@@ -13436,8 +13563,7 @@ components:
                                                 type: array
                                                 items: string
                                               doc: 'Names of the nodes that hold the volume, at least two: the guest runs
-                                                on one of them and the others get replicas. Default: empty, which means all
-                                                nodes.'
+                                                on one of them and the others get replicas. Empty means all nodes.'
                                               default: []
                                             - name: hookTimeoutMs
                                               type:
@@ -13488,8 +13614,10 @@ components:
                                                 Each must be allowed.
                                             - name: failback
                                               type: boolean
-                                              doc: 'True if a running guest is to move to a preferred node that has come back,
-                                                which is a short outage each time. Default: false, it stays where it is.'
+                                              doc: 'True: a running guest returns to the first preferred node that can take
+                                                it, once it has run for a minute and that node has a replica of this run.
+                                                That is a short outage each time. It does not return to a node where it failed.
+                                                False: it stays where it is after a failover.'
                                               default: false
                                             - name: leaveUnfitPool
                                               type: boolean
@@ -13499,8 +13627,9 @@ components:
                                         doc: Where it may run.
                                       - name: stopGraceMs
                                         type: long
-                                        doc: In an orderly stop, the time from SIGTERM, or a machine's power button, to SIGKILL,
-                                          in milliseconds, 0 to 600000.
+                                        doc: In an orderly stop, the time from SIGTERM to SIGKILL, in milliseconds, 0 to 600000.
+                                          A machine's power button is pressed every five seconds instead, and a machine that
+                                          names none gets 120000.
                                       - name: drill
                                         type:
                                           type: enum
@@ -13524,11 +13653,12 @@ components:
                                             fields:
                                               - name: interfaceName
                                                 type: string
-                                                doc: Network interface of that name on every node that may run it, 1 to 15
-                                                  characters.
+                                                doc: Network interface to which the node adds the address while the guest
+                                                  runs, 1 to 15 characters. Every node that may run it needs one of that name.
                                               - name: prefix
                                                 type: int
-                                                doc: Length of the address's network in bits, 1 to 32.
+                                                doc: With an interface it needs the length of its network, 1 to 32, as in
+                                                  10.77.0.50/24.
                                         doc: 'Where the machine that runs it adds its address while it runs. Null: nowhere;
                                           the address is there, or of the loopback.'
                                         default: null
@@ -13541,8 +13671,10 @@ components:
                                             fields:
                                               - name: user
                                                 type: string
-                                                doc: User, 1 to 32 characters; which number a name stands for is each node's
-                                                  to say.
+                                                doc: Account that its processes run as, by name or number, 1 to 32 characters.
+                                                  The node must run as root and know it. Without one, a program runs as the
+                                                  node does, and a node that is root runs QEMU as user and group 60999, which
+                                                  need no account.
                                               - name: group
                                                 type:
                                                   - 'null'
@@ -13563,13 +13695,16 @@ components:
                                                 type:
                                                   - 'null'
                                                   - long
-                                                doc: 'Memory in bytes, 16 MiB to 64 TiB. Null: no limit.'
+                                                doc: 'Memory in bytes for all its processes together, 16 MiB to 64 TiB. It
+                                                  needs cgroup v2, which the package''s unit has; elsewhere the guest runs
+                                                  without limits, and its log says so. Null: no limit.'
                                                 default: null
                                               - name: milliCpus
                                                 type:
                                                   - 'null'
                                                   - int
-                                                doc: 'Thousandths of a processor, 10 to 4096000. Null: no limit.'
+                                                doc: 'Processors for all its processes together, 0.01 to 4096; the log holds
+                                                  thousandths. It needs cgroup v2 too. Null: no limit.'
                                                 default: null
                                         doc: 'What its processes may take of the machine. Null: whatever there is.'
                                         default: null
@@ -13582,20 +13717,20 @@ components:
                                             fields:
                                               - name: memoryBytes
                                                 type: long
-                                                doc: Memory in bytes, 64 MiB to 16 TiB.
+                                                doc: Memory in bytes, 64 MiB to 16 TiB. QEMU takes about 130 MiB more.
                                               - name: cpus
                                                 type: int
                                                 doc: Processors, 1 to 288.
                                               - name: cpu
                                                 type: string
-                                                doc: 'Model of the processor, the same on every node; "host": that of the
-                                                  node.'
+                                                doc: Model of the processor that all its nodes have, such as Westmere; host
+                                                  is that of the node. An emulated machine that names none gets max.
                                               - name: type
                                                 type:
                                                   - 'null'
                                                   - string
-                                                doc: 'Versioned type of the machine, for example pc-q35-7.2. Null: the newest
-                                                  that the node which starts it knows.'
+                                                doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows.
+                                                  Null: the newest that the node which starts it knows.'
                                                 default: null
                                               - name: firmware
                                                 type:
@@ -13606,7 +13741,7 @@ components:
                                                   symbols:
                                                     - BIOS
                                                     - UEFI
-                                                doc: What boots it.
+                                                doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
                                               - name: disks
                                                 type:
                                                   type: array
@@ -13617,9 +13752,10 @@ components:
                                                     fields:
                                                       - name: file
                                                         type: string
-                                                        doc: Raw image in the guest's data folder, by its path in there; for
-                                                          a disc also an absolute path, which is looked for on the node that
-                                                          runs the machine.
+                                                        doc: 'Raw image, by its path in the guest''s data folder. A machine
+                                                          has 1 to 32, in boot order. A cdrom may have an absolute path: on
+                                                          a node that lacks it the drive is empty, and the start fails only
+                                                          if nothing else boots.'
                                                       - name: bus
                                                         type:
                                                           type: enum
@@ -13630,7 +13766,7 @@ components:
                                                             - VIRTIO
                                                             - SCSI
                                                             - SATA
-                                                        doc: How the machine sees it.
+                                                        doc: How the machine sees it. A cdrom that names none gets sata.
                                                       - name: kind
                                                         type:
                                                           type: enum
@@ -13645,7 +13781,10 @@ components:
                                                         type:
                                                           - 'null'
                                                           - long
-                                                        doc: 'An empty disk of this size is made if there is none. Null: it
+                                                        doc: 'Size in bytes, 1 MiB to 64 TiB. A sparse disk is made if the
+                                                          file is missing. A larger size grows the disk while the machine
+                                                          runs, or else at its next start; on directories, the next snapshot
+                                                          then reads the whole disk. A smaller one is refused. Null: the file
                                                           has to be there.'
                                                         default: null
                                                 doc: 1 to 32 disks, in the order in which they are tried at boot.
@@ -13662,15 +13801,18 @@ components:
                                                         type:
                                                           - 'null'
                                                           - string
-                                                        doc: 'Bridge of that name on every node that may run it. Null: ports
+                                                        doc: 'Bridge of that name on every node that may run it. The machine
+                                                          configures its own address. It has at most 8 cards. Null: ports
                                                           are forwarded.'
                                                         default: null
                                                       - name: forward
                                                         type:
                                                           type: map
                                                           values: int
-                                                        doc: 'Port at the guest''s address to the port inside. Empty: it is
-                                                          on a bridge.'
+                                                        doc: 'Ports at the guest''s address that lead to ports inside, as
+                                                          {8080: 80}, at most 64. This needs no bridge or rights. The machine
+                                                          has 10.0.2.15/24 and reaches nothing outside. Empty: it is on a
+                                                          bridge.'
                                                       - name: mac
                                                         type:
                                                           - 'null'
@@ -13717,6 +13859,9 @@ components:
                                               - name: freeze
                                                 type: boolean
                                                 doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
+                                                  If that exceeds replication.hookTimeout, the snapshot is taken without it.
+                                                  A failed thaw is repeated as soon as the agent answers. Without the freeze,
+                                                  the agent still serves probes and moves.
                                                 default: true
                                         doc: 'The virtual machine that it is. Null: it is a command.'
                                         default: null
@@ -13732,7 +13877,7 @@ components:
                                                 doc: Name of the target. Its address and password are in a file on each node.
                                               - name: everyMs
                                                 type: long
-                                                doc: Log time from one backup to the next, in milliseconds.
+                                                doc: Log time from one backup to the next, in milliseconds, 10000 to 31622400000.
                                               - name: keep
                                                 type:
                                                   type: record
@@ -13767,7 +13912,8 @@ components:
                                                 type:
                                                   - 'null'
                                                   - string
-                                                doc: 'Time zone of that time, as Europe/Berlin. Null: UTC.'
+                                                doc: 'Time zone of that time, as Europe/Berlin. Null: UTC, but a file with
+                                                  a time of day gets the zone of the machine that reads it.'
                                                 default: null
                                         doc: 'Where and how often it is backed up. Null: never.'
                                         default: null

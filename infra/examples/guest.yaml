@@ -1,6 +1,6 @@
 # A guest: a program with one data folder that runs on one node of the cluster and comes back on another one.
 # This is the database of the demo. Check a file without adding it:   ./holdfast guest add FILE --check
-# Durations are a whole number and a unit: 500ms, 5s, 10m, 24h.
+# Durations are a whole number and a unit: 500ms, 5s, 10m, 24h. docs/guest-file.md lists every key.
 
 # Unique in the cluster: a-z, 0-9 and '-', at most 40 characters.
 name: shop-db

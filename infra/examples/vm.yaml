@@ -1,4 +1,4 @@
-# A virtual machine as a guest. docs/machines.md explains its fields; all that guests have in common is in guest.yaml.
+# A virtual machine as a guest. See docs/machines.md; docs/guest-file.md lists every key.
 #   ./holdfast guest add infra/examples/vm.yaml
 #   ./holdfast guest console shop --vnc
 # Accepted as written, and each device was tried emulated; the installation from this ISO was not.

@@ -73,6 +73,9 @@ final class Adapters {
             case "GuestSpec" -> {
                 section.require("name", "add the guest's name, for example 'name: shop-db'");
                 section.require("port", "add the port of its service, for example 'port: 5432'");
+                if (section.isRefused("machine")) {
+                    section.markRefused("command");
+                }
                 setIf(values.get("machine") != null && section.lacks("stopGrace"), values, "stopGrace", GuestSpec.MACHINE_STOP_GRACE);
             }
             case "MachineSpec" -> {

@@ -1,0 +1,149 @@
+package dev.holdfast.spec;
+
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.schemas.SchemaCatalogue;
+import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.spec.binding.Field;
+import dev.holdfast.spec.binding.RecordYaml;
+import dev.holdfast.spec.yaml.YamlSection;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.avro.Schema;
+
+/** The reference of the guest's file, from the schemas and the records' defaults. */
+final class GuestFileReference {
+
+    private static final String HEAD = """
+            <!-- Generated from schemas/src/main/avro by schemas/freeze. Do not edit. -->
+            # The guest file
+
+            A YAML file describes a [guest](guests.md). [guest.yaml](../infra/examples/guest.yaml) and
+            [vm.yaml](../infra/examples/vm.yaml) are examples, and `guest add FILE --check` checks yours.
+
+            - A duration is a whole number and a unit: `500ms`, `5s`, `10m`, `24h`. In `backup` it may also be `14d` or `8w`.
+            - A size is a whole number and a unit: `512MiB`, `20GiB`.
+            - The placeholders are `${guest}`, `${node}`, `${epoch}`, `${volume}`, `${address}`, `${port}`, `${java}` and
+              `${holdfast.lib}`. `$${` is a literal `${`.
+            - `machine.disks` and `machine.network` are lists. `guest set` counts their entries from 0: `machine.disks.0.size`.
+            - *Takes effect* says when a [change](guests.md#change-a-running-guest) counts for a guest that runs.
+            """;
+    private static final String COLUMNS = "| key | type | default | takes effect | meaning |\n|---|---|---|---|---|\n";
+    private static final Map<String, Schema> RECORDS = new HashMap<>();
+
+    static {
+        index(SchemaCatalogue.load().current(TopicCatalogue.GUEST_SPECS));
+    }
+
+    private GuestFileReference() {}
+
+    static String page() {
+        StringBuilder page = new StringBuilder(HEAD);
+        grouped(GuestKey.all(), true).forEach((section, keys) -> {
+            page.append(section.isEmpty() ? "\n## The guest\n\n" : "\n## " + section + "\n\n" + intro(section) + "\n\n");
+            page.append(COLUMNS);
+            grouped(keys, false).values().forEach(same -> page.append(row(same)));
+        });
+        return page.toString();
+    }
+
+    /** The field of the schema that the component is bound to. */
+    static Schema.Field inSchema(Field field) {
+        Schema record = schemaOf(field.component().getDeclaringRecord());
+        return record.getField(field.name()) instanceof Schema.Field found ? found : record.getField(field.name() + "Ms");
+    }
+
+    private static Schema schemaOf(Class<?> record) {
+        return RECORDS.get((record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName());
+    }
+
+    private static void index(Schema schema) {
+        switch (schema.getType()) {
+            case UNION -> schema.getTypes().forEach(GuestFileReference::index);
+            case ARRAY -> index(schema.getElementType());
+            case RECORD -> schema.getFields().forEach(field -> index(field.schema()));
+            default -> {}
+        }
+        RECORDS.put(schema.getName(), schema);
+    }
+
+    private static Map<String, List<GuestKey>> grouped(List<GuestKey> keys, boolean bySection) {
+        return keys.stream()
+                .collect(Collectors.groupingBy(
+                        key -> bySection ? key.path().replaceFirst("\\..*|^[^.]*$", "") : key.path(),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+    }
+
+    private static String intro(String section) {
+        return RecordYaml.fields(GuestSpec.class).stream()
+                .filter(field -> field.key().equals(section))
+                .map(GuestFileReference::meaning)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String row(List<GuestKey> same) {
+        GuestKey key = same.getFirst();
+        Field field = key.field();
+        List<Class<? extends Record>> kinds = field.form().records();
+        String type = kinds.isEmpty()
+                ? field.form().name()
+                : kinds.stream().map(RecordYaml::kindOf).collect(Collectors.joining(", "));
+        String meaning = kinds.isEmpty()
+                ? same.stream().map(each -> meaning(each.field())).distinct().collect(Collectors.joining(" "))
+                : kinds.stream()
+                        .map(kind -> "`" + RecordYaml.kindOf(kind) + "`: " + schemaOf(kind).getDoc())
+                        .collect(Collectors.joining(" "));
+        String effect = YamlSection.word(key.properties().takesEffect().name()).replace('_', ' ');
+        return "| `%s` | %s | %s | %s | %s |\n".formatted(key.path(), type, otherwise(field), effect, meaning);
+    }
+
+    /** A default that the record refuses, as 0 for a port, is none. */
+    private static String otherwise(Field field) {
+        Object value = field.otherwise();
+        boolean isNone = value == null || value instanceof Number number && number.longValue() == 0;
+        if (isNone && !inSchema(field).hasDefaultValue()) {
+            return "";
+        }
+        Object written = value == null && field.form().name().endsWith("none") ? "none" : value;
+        written = value == null ? written : field.form().writer().apply(value);
+        return written == null ? "" : "`" + (value instanceof Duration time && time.toDays() > 1 ? text(time) : written) + "`";
+    }
+
+    /** The schema's words, with the units and values of the file. */
+    private static String meaning(Field field) {
+        Schema.Field avro = inSchema(field);
+        String[] parts = avro.doc().replaceFirst(", in milliseconds, (?=[a-z]+ )", " ").split(",? in milliseconds", 2);
+        String doc = parts.length == 1
+                ? parts[0]
+                : parts[0] + Pattern.compile("\\b\\d+\\b(?![a-z])")
+                        .matcher(parts[1].replace("Ms ", " "))
+                        .replaceAll(found -> text(Duration.ofMillis(Long.parseLong(found.group()))));
+        if (avro.schema().getType() == Schema.Type.ENUM) {
+            String symbols = avro.schema().getDoc();
+            doc += " " + Pattern.compile("\\b([A-Z][A-Z0-9_]+):")
+                    .matcher(symbols.substring(symbols.indexOf(avro.schema().getEnumSymbols().getFirst() + ":")))
+                    .replaceAll(found -> "`" + YamlSection.word(found.group(1)) + "`:");
+        }
+        Class<?> record = field.component().getDeclaringRecord();
+        boolean isOfKind = record.isMemberClass() && record.getEnclosingClass().isSealed();
+        return (isOfKind ? "For `" + RecordYaml.kindOf(record) + "`. " : "")
+                + doc.replace(" in bytes", "")
+                        .replace("Null:", field.form().name().endsWith("none") ? "`none`:" : "Left out:")
+                        .replace("0s: never", "`none`: never")
+                        .replaceAll(" Default: [^.]*\\.", "");
+    }
+
+    private static String text(Duration time) {
+        return time.toDays() > 1 && Objects.equals(time, Duration.ofDays(time.toDays()))
+                ? time.toDays() + "d"
+                : DurationText.of(time).replace(" ", "").replaceFirst("^0ms", "0s");
+    }
+}
