@@ -90,7 +90,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         };
         stalls = new StallWatch(broker, assignments, Timing.named(config.cluster().profile()));
         controller = new ControllerServer(shared, KafkaRaftServer.configSchema(), storage._2());
-        roles = new BrokerRoles(config.id(), shared, controller);
+        roles = new BrokerRoles(config.id(), shared, controller, this::follow);
         leader = new HungLeader(config, folder.kafka(), controller, broker);
         gate = new ConnectionGate(folder.kafka(), Timing.named(config.cluster().profile()), this.config.maxConnectionsPerIp());
         try {
@@ -130,7 +130,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /** That timing is in force. */
-    public void follow(Timing timing) {
+    private void follow(Timing timing) {
         leader.follow(timing);
         stalls.follow(timing);
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.GuestView;
@@ -15,6 +17,8 @@ import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.clock.ClockReading;
+import dev.holdfast.host.clock.SystemClock;
+import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ProcessTable;
@@ -525,12 +529,41 @@ class GuardIT {
             assertThat(client.present().orThrow()).hasValue(present(FIRST));
             assertThat(client.mayRun(SECOND, Map.of("db", 7L)).refusal()).contains(Refusal.OTHER_INCARNATION);
             client.mayRun(FIRST, Map.of("db", 7L)).orThrow();
-            assertThat(heartbeat.running().orThrow()).isEqualTo(Map.of("db", 7L));
+            assertThat(heartbeat.running().orThrow().guests()).isEqualTo(Map.of("db", 7L));
         }
 
         assertThat(next(Reply.PresentChanged.class).present()).isNull();
         assertThat(client.present().orThrow()).isEmpty();
-        assertThat(client.running().orThrow()).isEmpty();
+        assertThat(client.running().orThrow().guests()).isEmpty();
+    }
+
+    @Test
+    void everyServiceCanAskForTheMarginOfTheLeaseThatTheGuardWasFedWith() throws Exception {
+        Duration lease = Duration.ofHours(1);
+        try (GuardClient backups = machine.connect(new GuardListener() {})) {
+            assertThat(backups.leaseMargin(FIRST)).isEqualTo(LeaseMargin.NONE);
+            client.arm(FIRST, new TimeLeft(SystemClock.INSTANCE.read(), lease), LONG_WD).orThrow();
+            TimeLeft longer = new TimeLeft(SystemClock.INSTANCE.read(), lease.plus(lease));
+            assertThat(backups.feed(FIRST, longer, LONG_WD).isGiven()).isFalse();
+
+            assertThat(backups.leaseMargin(FIRST).left()).isStrictlyBetween(lease.dividedBy(2), lease);
+            assertThat(backups.leaseMargin(SECOND)).isEqualTo(LeaseMargin.NONE);
+            client.giveUp(FIRST, "fenced").orThrow();
+            assertThat(backups.leaseMargin(FIRST)).isEqualTo(LeaseMargin.NONE);
+        }
+    }
+
+    @Test
+    void heartbeatsGetTheRolesWhileBrokerAndQuorumServiceBothNameTheirs() throws Exception {
+        try (GuardClient broker = GuardClient.connect(client.runFolder(), "broker", new GuardListener() {})) {
+            broker.holdRoles(new NodeRoles(true, true, false, true)).orThrow();
+            assertThat(client.running().orThrow().roles()).isNull();
+            try (GuardClient quorum = GuardClient.connect(client.runFolder(), "quorum", new GuardListener() {})) {
+                quorum.holdRoles(new NodeRoles(false, false, true, false)).orThrow();
+                assertThat(client.running().orThrow().roles()).isEqualTo(new NodeRoles(true, true, true, false));
+            }
+            machine.await("no roles", () -> client.running().orThrow().roles() == null);
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.storage.staging.ProofDataset;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
@@ -31,7 +32,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,26 +47,25 @@ public final class NodeWork implements Work {
     private final AgentFacts facts;
     private final VolumeDriver volumes;
     private final DecisionWatch log;
-    private final Function<Duration, LeaseMargin> margins;
+    private final Supplier<LeaseMargin> margin;
     private final BooleanSupplier stopping;
     /** A sweep deletes whatever it finds, so it never runs beside a proof. */
     private final Lock proofs = new ReentrantLock();
 
-    /** A margin is made for each proof, from the length of the lease. */
     public NodeWork(
             NodeConfig config,
             NodeFolder folder,
             AgentFacts facts,
             VolumeDriver volumes,
             DecisionWatch log,
-            Function<Duration, LeaseMargin> margins,
+            Supplier<LeaseMargin> margin,
             BooleanSupplier stopping) {
         this.config = config;
         this.folder = folder;
         this.facts = facts;
         this.volumes = volumes;
         this.log = log;
-        this.margins = margins;
+        this.margin = margin;
         this.stopping = stopping;
     }
 
@@ -153,7 +153,7 @@ public final class NodeWork implements Work {
     private BackupReport prove(Assignment assignment, Consumer<BackupProgress> progress)
             throws IOException, InterruptedException {
         proofs.lockInterruptibly();
-        try (LeaseMargin margin = margins.apply(lease())) {
+        try {
             YieldRule rule = new YieldRule(config.node(), log.guests().values());
             if (dataset().isPresent()) {
                 sweep();
@@ -162,7 +162,7 @@ public final class NodeWork implements Work {
             return WorkerProcess.run(
                             job(WorkerJob.Spec.of(assignment.spec()), assignment.order()),
                             progress,
-                            () -> rule.reason(log.guests().values(), isStopping(), margin.left(), lease()))
+                            () -> rule.reason(log.guests().values(), isStopping(), margin.get(), lease()))
                     .report(assignment);
         } finally {
             // A worker that was killed has not cleaned up.

@@ -3,6 +3,7 @@ package dev.holdfast.backup.work;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.guard.client.LeaseMargin;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -15,6 +16,9 @@ public final class YieldRule {
     private final String node;
     private final Set<Runner> before;
 
+    /** The longest of the capped margins so far. */
+    private Duration longest = Duration.ZERO;
+
     /** The guests as they are when the proof begins. */
     public YieldRule(String node, Collection<GuestState> guests) {
         this.node = node;
@@ -26,17 +30,26 @@ public final class YieldRule {
      *
      * @param margin what is left of the lease. Below half of it, heartbeats have waited for seconds, and there is still time to help
      */
-    public Optional<String> reason(Collection<GuestState> guests, boolean stopping, Duration margin, Duration lease) {
+    public Optional<String> reason(Collection<GuestState> guests, boolean stopping, LeaseMargin margin, Duration lease) {
         if (stopping) {
             return Optional.of("node " + node + " is stopping");
         }
-        if (margin.compareTo(lease.dividedBy(2)) < 0) {
+        if (!margin.isHeld() || margin.left().compareTo(whole(margin, lease).dividedBy(2)) < 0) {
             return Optional.of("the heartbeats of node " + node + " are acknowledged late");
         }
         return guests.stream()
                 .filter(this::comesHere)
                 .findFirst()
                 .map(guest -> "node " + node + " is to start guest " + guest.name());
+    }
+
+    /** A capped margin never nears the lease. It stays near its own longest for as long as the guard is fed. */
+    private Duration whole(LeaseMargin margin, Duration lease) {
+        if (!margin.capped()) {
+            return lease;
+        }
+        longest = margin.left().compareTo(longest) > 0 ? margin.left() : longest;
+        return longest;
     }
 
     private boolean comesHere(GuestState guest) {

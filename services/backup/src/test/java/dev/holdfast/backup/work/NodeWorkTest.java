@@ -19,6 +19,7 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.guard.GuardMain;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.TimeLeft;
@@ -87,7 +88,8 @@ class NodeWorkTest {
                 Optional.empty());
         AgentFacts facts = new AgentFacts(null, "b", null, null, null, null, null, null, Path.of("/usr/share"), null);
         config = new NodeConfig(cluster, "b");
-        work = new NodeWork(config, folder, facts, replicas, log, _ -> () -> Timing.DEFAULT.lease(), () -> false);
+        LeaseMargin whole = new LeaseMargin(Timing.DEFAULT.lease(), false);
+        work = new NodeWork(config, folder, facts, replicas, log, () -> whole, () -> false);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.guard.client;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.Endpoint;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.Frames;
@@ -226,6 +227,14 @@ public final class GuardClient implements AutoCloseable {
                 .thenApply(answer -> map(answer, Reply.Status::status));
     }
 
+    /** None unless the guard answers, and is armed for that incarnation. */
+    public LeaseMargin leaseMargin(Incarnation incarnation) {
+        long askedAt = System.nanoTime();
+        return status() instanceof Answer.Given<GuardStatus> given
+                ? LeaseMargin.of(given.value(), incarnation, Duration.ofNanos(System.nanoTime() - askedAt))
+                : LeaseMargin.NONE;
+    }
+
     /**
      * Tells the other services of the node that an incarnation begins; with this connection it ends. To be said before
      * its first beat, so that none of them misses an order.
@@ -250,9 +259,14 @@ public final class GuardClient implements AutoCloseable {
         return ask(new Request.MayRun(incarnation, guests), Reply.Done.class);
     }
 
-    /** What was last said with {@link #mayRun} under the present incarnation. */
-    public Answer<Map<String, Long>> running() {
-        return map(ask(new Request.AskRunning(), Reply.Running.class), Reply.Running::guests);
+    /** Names the leading roles of this client's service, null if it does not know them. An older guard refuses it. */
+    public Answer<Reply.Done> holdRoles(NodeRoles roles) {
+        return ask(new Request.HoldRoles(roles), Reply.Done.class);
+    }
+
+    /** What was last said with {@link #mayRun} under the present incarnation, and with {@link #holdRoles}. */
+    public Answer<Reply.Running> running() {
+        return ask(new Request.AskRunning(), Reply.Running.class);
     }
 
     /**

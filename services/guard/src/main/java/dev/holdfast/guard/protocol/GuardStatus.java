@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param guests number of guests it knows, in any phase
  * @param parentDeathSignal whether the kernel kills direct guests when the guard dies (otherwise the supervisor does)
  * @param lastExpiry why it last expired, as one sentence; null if it did not since it started
+ * @param lease what is left of the lease that it was last fed with; zero unless armed, null from an older guard
  */
 public record GuardStatus(
         State state,
@@ -21,7 +22,8 @@ public record GuardStatus(
         Duration sinceCheckIn,
         int guests,
         boolean parentDeathSignal,
-        String lastExpiry) {
+        String lastExpiry,
+        Duration lease) {
 
     /** What a guard is doing. The wire carries the ordinal: append only. */
     public enum State {

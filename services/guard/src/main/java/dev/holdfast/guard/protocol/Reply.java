@@ -4,6 +4,7 @@ import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.List;
@@ -58,8 +59,13 @@ public sealed interface Reply {
     /** The incarnation that is present; null between two. */
     record Present(PresentIncarnation present) implements Reply {}
 
-    /** Guests that may run under the present incarnation, with the epoch of each. */
-    record Running(Map<String, Long> guests) implements Reply {
+    /**
+     * What heartbeats name of the other services.
+     *
+     * @param guests that may run under the present incarnation, with the epoch of each
+     * @param roles null unless broker and quorum service have both named theirs lately, and from an older guard
+     */
+    record Running(Map<String, Long> guests, NodeRoles roles) implements Reply {
         public Running {
             guests = Map.copyOf(guests);
         }

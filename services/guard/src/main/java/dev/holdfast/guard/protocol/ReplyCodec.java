@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replies and news as bytes. A tag is never used again for something else. */
+/** Replies and news as bytes. A tag is never reused. A new field goes last, where older clients do not read. */
 final class ReplyCodec {
 
     private ReplyCodec() {}
@@ -50,7 +50,7 @@ final class ReplyCodec {
                         .flag(exited.asked());
             case Reply.Thawed thawed -> out.tag(13).text(thawed.guest()).flag(thawed.overdue());
             case Reply.Present present -> out.tag(14).presentOrNull(present.present());
-            case Reply.Running running -> out.tag(15).numbers(running.guests());
+            case Reply.Running running -> out.tag(15).numbers(running.guests()).rolesOrNull(running.roles());
             case Reply.PresentChanged changed -> out.tag(16).presentOrNull(changed.present());
             case Reply.GuestsToEnd end -> out.tag(17).incarnation(end.incarnation()).text(end.why());
             case Reply.Device device -> writeDevice(device.device(), out.tag(18));
@@ -77,7 +77,7 @@ final class ReplyCodec {
                         in.text(), in.longNumber(), in.incarnation(), in.exit(), in.number(), in.flag());
             case 13 -> new Reply.Thawed(in.text(), in.flag());
             case 14 -> new Reply.Present(in.presentOrNull());
-            case 15 -> new Reply.Running(in.numbers());
+            case 15 -> new Reply.Running(in.numbers(), in.remaining() > 0 ? in.rolesOrNull() : null);
             case 16 -> new Reply.PresentChanged(in.presentOrNull());
             case 17 -> new Reply.GuestsToEnd(in.incarnation(), in.text());
             case 18 -> new Reply.Device(readDevice(in));
@@ -135,6 +135,9 @@ final class ReplyCodec {
                 .number(status.guests())
                 .flag(status.parentDeathSignal())
                 .textOrNull(status.lastExpiry());
+        if (status.lease() != null) {
+            out.duration(status.lease());
+        }
     }
 
     private static GuardStatus readStatus(WireIn in) {
@@ -145,6 +148,7 @@ final class ReplyCodec {
                 in.duration(),
                 in.number(),
                 in.flag(),
-                in.textOrNull());
+                in.textOrNull(),
+                in.remaining() > 0 ? in.duration() : null);
     }
 }

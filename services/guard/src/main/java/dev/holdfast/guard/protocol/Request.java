@@ -1,6 +1,7 @@
 package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
@@ -75,6 +76,11 @@ public sealed interface Request {
     }
 
     record AskRunning() implements Request {}
+
+    /** The leading roles of the service on this connection. They count for {@link #COUNT_FOR}, or until it ends. */
+    record HoldRoles(NodeRoles roles) implements Request {
+        public static final Duration COUNT_FOR = Duration.ofSeconds(5);
+    }
 
     /** The node is being stopped: recovery is told to end all guests; answered when it has. No guest starts any more. */
     record EndGuests(Incarnation incarnation, String why) implements Request {}

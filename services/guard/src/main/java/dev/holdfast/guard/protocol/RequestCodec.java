@@ -36,6 +36,7 @@ final class RequestCodec {
             case Request.GuestsEnded ended -> out.tag(21).incarnation(ended.incarnation());
             case Request.AskDevice _ -> out.tag(24);
             case Request.TestDevice test -> out.tag(25).incarnation(test.incarnation()).flag(test.begins());
+            case Request.HoldRoles held -> out.tag(26).rolesOrNull(held.roles());
         }
     }
 
@@ -67,6 +68,7 @@ final class RequestCodec {
             case 21 -> new Request.GuestsEnded(in.incarnation());
             case 24 -> new Request.AskDevice();
             case 25 -> new Request.TestDevice(in.incarnation(), in.flag());
+            case 26 -> new Request.HoldRoles(in.rolesOrNull());
             default -> throw new IllegalArgumentException("unknown request " + tag);
         };
     }

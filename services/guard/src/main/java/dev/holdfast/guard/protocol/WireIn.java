@@ -2,6 +2,7 @@ package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.network.GuestAddress;
@@ -159,6 +160,10 @@ final class WireIn {
             values.add(new Tap(text(), text(), longNumber()));
         }
         return values;
+    }
+
+    NodeRoles rolesOrNull() {
+        return flag() ? new NodeRoles(flag(), flag(), flag(), flag()) : null;
     }
 
     Exit exit() {

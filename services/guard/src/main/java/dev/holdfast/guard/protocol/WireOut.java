@@ -2,6 +2,7 @@ package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.network.GuestAddress;
@@ -157,6 +158,12 @@ final class WireOut {
         }
         flag(value.milliCpus() != null);
         return value.milliCpus() == null ? this : number(value.milliCpus().intValue());
+    }
+
+    WireOut rolesOrNull(NodeRoles roles) {
+        return roles == null
+                ? flag(false)
+                : flag(true).flag(roles.controller()).flag(roles.leadsLog()).flag(roles.decides()).flag(roles.inSync());
     }
 
     WireOut exit(Exit value) {

@@ -39,6 +39,7 @@ final class Guard {
     private final Presence presence;
     private final Log log;
     private final Helpers helpers = new Helpers();
+    private final HeldRoles roles = new HeldRoles();
     private final ArmingServices services;
     private final MarkerSearch markers;
     private GuestTable guests;
@@ -48,6 +49,10 @@ final class Guard {
     private volatile Watch watch;
 
     private Peer armedBy;
+
+    /** That of the last feed that was accepted. */
+    private TimeLeft lease;
+
     private Sweep sweep;
     private boolean ending;
     private String lastExpiry;
@@ -120,7 +125,11 @@ final class Guard {
             case Request.Begin begin -> begin(peer, begin, asker);
             case Request.AskPresent _ -> asker.answer(new Reply.Present(presence.present()));
             case Request.MayRun mayRun -> presence.mayRun(mayRun.incarnation(), mayRun.guests(), asker);
-            case Request.AskRunning _ -> asker.answer(new Reply.Running(presence.running()));
+            case Request.AskRunning _ -> asker.answer(new Reply.Running(presence.running(), roles.at(now)));
+            case Request.HoldRoles held -> {
+                roles.name(peer, held.roles(), now);
+                asker.answer(new Reply.Done());
+            }
             case Request.EndGuests end ->
                 presence.endGuests(end.incarnation(), end.why(), guests.isEmpty(), asker);
             case Request.GuestsEnded ended -> {
@@ -136,6 +145,7 @@ final class Guard {
             expire(armed, Lapse.CONNECTION_CLOSED, () -> "the connection of " + peer.role() + " ended", clock.now());
         }
         presence.closed(peer);
+        roles.closed(peer);
     }
 
     /** Kills what it guards and is over when that is proven. */
@@ -262,7 +272,7 @@ final class Guard {
             log.say("armed for " + arm.incarnation() + " by " + peer.role() + " (" + peer.process() + "), WD "
                     + arm.wd());
         }
-        take(step, asker, now);
+        take(step, arm.lease(), asker, now);
     }
 
     private void feed(Peer peer, Request.Feed feed, Asker asker, Duration now) {
@@ -270,7 +280,7 @@ final class Guard {
             refuseOtherConnection(asker);
             return;
         }
-        take(withDevice(watch.feed(feed.incarnation(), left(feed.lease()), feed.wd(), now), now), asker, now);
+        take(withDevice(watch.feed(feed.incarnation(), left(feed.lease()), feed.wd(), now), now), feed.lease(), asker, now);
     }
 
     /** Hands a feed that the lease allows on to the watchdog device. One that the device does not take is refused. */
@@ -295,11 +305,12 @@ final class Guard {
         }
     }
 
-    private void take(Watch.Step step, Asker asker, Duration now) {
+    private void take(Watch.Step step, TimeLeft fedWith, Asker asker, Duration now) {
         switch (step) {
             case Watch.Step.Denied denied -> asker.refuse(denied.reason(), denied.detail());
             case Watch.Step.To(Watch next) -> {
                 watch = next;
+                lease = fedWith;
                 Duration deadline = ((Watch.Armed) next).deadline();
                 Duration left = deadline.minus(now);
                 guests.fedUntil(deadline);
@@ -466,6 +477,7 @@ final class Guard {
                 armed ? now.minus(((Watch.Armed) present).checkedIn()) : Duration.ZERO,
                 guests.size(),
                 identity.parentDeathSignal(),
-                lastExpiry);
+                lastExpiry,
+                armed ? left(lease) : Duration.ZERO);
     }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.network.GuestAddress;
@@ -64,6 +65,7 @@ class FramesTest {
                 new Request.AskDevice(),
                 new Request.TestDevice(INCARNATION, true),
                 new Request.EndGuests(INCARNATION, "stopped"),
+                new Request.HoldRoles(new NodeRoles(false, true, false, true)),
                 new Request.GuestsEnded(INCARNATION));
     }
 
@@ -84,16 +86,17 @@ class FramesTest {
                 new Reply.Guests(List.of(starting, running)),
                 new Reply.Frozen(12),
                 new Reply.Status(new GuardStatus(
-                        GuardStatus.State.EXPIRED, INCARNATION, SECOND, SECOND, 2, true, "why")),
+                        GuardStatus.State.EXPIRED, INCARNATION, SECOND, SECOND, 2, true, "why", SECOND)),
                 new Reply.Status(
-                        new GuardStatus(GuardStatus.State.UNARMED, null, SECOND, SECOND, 0, false, null)),
+                        new GuardStatus(GuardStatus.State.UNARMED, null, SECOND, SECOND, 0, false, null, null)),
                 new Reply.Expiring(INCARNATION, Lapse.NOT_FED, "why"),
                 new Reply.Expired(INCARNATION, Lapse.GUARD_ENDING, "why", List.of(PROCESS, PROCESS)),
                 new Reply.GuestExited("db", 9, INCARNATION, exit, 3, true),
                 new Reply.Thawed("db", true),
                 new Reply.Present(PRESENT),
                 new Reply.Present(null),
-                new Reply.Running(Map.of("db", 9L)),
+                new Reply.Running(Map.of("db", 9L), null),
+                new Reply.Running(Map.of(), new NodeRoles(true, false, true, false)),
                 new Reply.PresentChanged(PRESENT),
                 new Reply.PresentChanged(null),
                 new Reply.GuestsToEnd(INCARNATION, "stopped"));
@@ -128,6 +131,13 @@ class FramesTest {
 
             assertThatThrownBy(() -> Frames.request(cut)).isInstanceOf(MalformedFrame.class);
         }
+    }
+
+    @Test
+    void anOlderGuardNamesNoRoles() throws Exception {
+        ByteBuffer older = ByteBuffer.allocate(5).put((byte) 15).putInt(0).flip();
+
+        assertThat(Frames.reply(older)).isEqualTo(new Reply.Running(Map.of(), null));
     }
 
     @Test

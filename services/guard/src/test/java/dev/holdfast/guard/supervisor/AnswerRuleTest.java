@@ -27,6 +27,6 @@ class AnswerRuleTest {
 
     private static GuardStatus status(State state, int secondsLeft, int guests) {
         return new GuardStatus(
-                state, new Incarnation(1, 1), Duration.ofSeconds(secondsLeft), Duration.ZERO, guests, true, null);
+                state, new Incarnation(1, 1), Duration.ofSeconds(secondsLeft), Duration.ZERO, guests, true, null, null);
     }
 }

@@ -75,11 +75,6 @@ public final class Agent implements AutoCloseable {
         return present != null && present.takesGuests();
     }
 
-    /** Whether the node is being stopped. */
-    public boolean isStopping() {
-        return stopping;
-    }
-
     /** Sends the next heartbeat now, if an incarnation lives. Does not block. */
     public void beatEarly() {
         Life present = life;

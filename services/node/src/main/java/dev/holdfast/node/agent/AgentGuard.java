@@ -11,7 +11,6 @@ import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /** What one incarnation asks of the guard. {@link GuardClient} documents each call. */
@@ -35,7 +34,7 @@ interface AgentGuard extends Watchdog, AutoCloseable {
 
     Answer<Reply.Done> begin(PresentIncarnation present);
 
-    Answer<Map<String, Long>> running();
+    Answer<Reply.Running> running();
 
     void giveUp(Incarnation incarnation, String why);
 

@@ -10,7 +10,6 @@ import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.host.clock.TimeLeft;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /** The guard process of this machine, reached over its socket. */
@@ -57,7 +56,7 @@ record ConnectedGuard(GuardClient client) implements AgentGuard {
     }
 
     @Override
-    public Answer<Map<String, Long>> running() {
+    public Answer<Reply.Running> running() {
         return client.running();
     }
 

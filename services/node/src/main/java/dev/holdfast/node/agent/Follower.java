@@ -41,8 +41,12 @@ public final class Follower implements AutoCloseable {
         /** News of the guard: nothing of the guest is left. */
         default void guestExited(Reply.GuestExited news) {}
 
-        /** The node is being stopped: ends all guests, and returns when they are dead and the log knows. */
-        default void endGuests(String why) throws InterruptedException {}
+        /**
+         * The node is being stopped. Every service hears it, and only recovery may answer.
+         *
+         * @return true if it has ended all guests: they are dead, and the log knows
+         */
+        boolean nodeStops(String why) throws InterruptedException;
 
         @Override
         void close();
@@ -194,8 +198,9 @@ public final class Follower implements AutoCloseable {
 
         private void endGuests(Work of, Reply.GuestsToEnd news) {
             try {
-                of.endGuests(news.why());
-                guard.guestsEnded(news.incarnation());
+                if (of.nodeStops(news.why())) {
+                    guard.guestsEnded(news.incarnation());
+                }
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();
             }

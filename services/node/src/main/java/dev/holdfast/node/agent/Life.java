@@ -15,6 +15,7 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
@@ -70,6 +71,9 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     private Heart heart;
     private BeatFiling filing;
 
+    /** As the guard said with the guests of the present beat. */
+    private volatile NodeRoles roles;
+
     /** Connects to log and guard; {@link #begin} does the rest. */
     Life(Surroundings around, ClusterSettings settings, AgentGuard.Connector guards) throws IOException {
         this.around = around;
@@ -103,7 +107,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         new IncarnationFile(around.facts().machine())
                 .write(new IncarnationRule.Filed(around.facts().bootId(), incarnation));
         heart = heart(topicId);
-        heart.nameRoles(around.roles());
+        heart.nameRoles(() -> roles);
         Map<String, Long> orders = around.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
         if (guard.begin(new PresentIncarnation(incarnation, around.clockOrigin(), orders))
                 instanceof Answer.Refused<Reply.Done> refused) {
@@ -158,7 +162,9 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
 
     /** Without an answer there is no beat: one that names too much or too little puts the log in doubt. */
     private Map<String, Long> running() {
-        return guard.running().orThrow();
+        Reply.Running running = guard.running().orThrow();
+        roles = running.roles();
+        return running.guests();
     }
 
     private Heart heart(String topicId) {

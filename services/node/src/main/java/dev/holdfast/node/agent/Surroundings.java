@@ -5,7 +5,6 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
-import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.WitnessClock;
@@ -30,7 +29,6 @@ import java.util.function.Supplier;
  * @param hangingDisk the folder of volumes whose disk hangs; answered as the pool is
  * @param acks told how long the log took to acknowledge each beat; must not block
  * @param heard told of each heartbeat that is read, with its offset; must not block
- * @param roles the leading roles of this node, for its beats; null while they are not known, and answered as the pool
  */
 public record Surroundings(
         AgentFacts facts,
@@ -46,18 +44,7 @@ public record Surroundings(
         Supplier<MachineHost> host,
         Supplier<Optional<Path>> hangingDisk,
         Consumer<Duration> acks,
-        ObjLongConsumer<Heartbeat> heard,
-        Supplier<NodeRoles> roles) {
-
-    /** Those of a node that names no roles. */
-    public Surroundings(
-            AgentFacts facts, KafkaClients clients, RecordDecoder decoder, Function<String, RecordEncoder> encoders, LeaseClock leaseClock,
-            WitnessClock witnessClock, ClockReading clockOrigin, GuardWatch guardWatch, Consumer<ClusterSettings> nodes,
-            Supplier<PoolHealth> pool, Supplier<MachineHost> host, Supplier<Optional<Path>> hangingDisk, Consumer<Duration> acks,
-            ObjLongConsumer<Heartbeat> heard) {
-        this(facts, clients, decoder, encoders, leaseClock, witnessClock, clockOrigin, guardWatch, nodes, pool, host, hangingDisk, acks,
-                heard, () -> null);
-    }
+        ObjLongConsumer<Heartbeat> heard) {
 
     /** The encoder of one service of this node. */
     RecordEncoder encoder(String service) {

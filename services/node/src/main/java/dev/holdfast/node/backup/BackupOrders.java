@@ -2,21 +2,15 @@ package dev.holdfast.node.backup;
 
 import dev.holdfast.backup.work.Assignment;
 import dev.holdfast.backup.work.Attempt;
-import dev.holdfast.backup.work.LeaseMargin;
 import dev.holdfast.backup.work.NodeWork;
 import dev.holdfast.backup.work.TimeTeller;
 import dev.holdfast.backup.work.Work;
-import dev.holdfast.cluster.config.NodeConfig;
-import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.node.agent.Agent;
-import dev.holdfast.storage.volume.VolumeDriver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,12 +19,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,31 +65,11 @@ public final class BackupOrders {
         this.teller = teller;
     }
 
-    /**
-     * Removes what an earlier process left of proofs, and begins to look for orders.
-     *
-     * @param agent empty if heartbeat runs in another process
-     */
-    public static BackupOrders start(
-            NodeConfig config,
-            NodeFolder folder,
-            AgentFacts facts,
-            VolumeDriver volumes,
-            DecisionWatch log,
-            Optional<Agent> agent) {
-        Function<Duration, LeaseMargin> margins =
-                lease -> agent.isPresent() ? agent.get()::leaseMargin : new ScrapedMargin(config.address(), lease);
-        NodeWork work = new NodeWork(
-                config,
-                folder,
-                facts,
-                volumes,
-                log,
-                margins,
-                () -> agent.filter(Agent::isStopping).isPresent());
+    /** Removes what an earlier process left of proofs, and begins to look for orders. */
+    public static BackupOrders start(String node, DecisionWatch log, NodeWork work) {
         Thread.ofPlatform().daemon().name("backup-sweep").start(work::sweep);
-        TimeTeller teller = new TimeTeller(config.node(), () -> log.nodes().values(), InstantSource.system());
-        BackupOrders orders = new BackupOrders(config.node(), () -> log.guests().values(), work, teller);
+        TimeTeller teller = new TimeTeller(node, () -> log.nodes().values(), InstantSource.system());
+        BackupOrders orders = new BackupOrders(node, () -> log.guests().values(), work, teller);
         orders.thread.start();
         return orders;
     }

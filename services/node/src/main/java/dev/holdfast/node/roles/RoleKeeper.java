@@ -1,63 +1,61 @@
 package dev.holdfast.node.roles;
 
-import dev.holdfast.broker.EmbeddedBroker;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.node.DecisionWatch;
+import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.roles.NodeRoles;
+import dev.holdfast.core.roles.RoleHolder;
 import dev.holdfast.core.roles.RoleMove;
+import dev.holdfast.core.roles.RolePart;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.quorum.QuorumService;
-import dev.holdfast.quorum.QuorumStatus;
-import dev.holdfast.quorum.TaskHandOver;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.protocol.Request;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the heartbeats which leading roles this voter holds, and does its part in each move that the log has decided. */
+/**
+ * Connects one service of a voter to the log and the guard: it does its part in each move of a role that the log has
+ * decided, and names its roles to the guard, for the heartbeats. Broker and quorum service each have their own.
+ */
 public final class RoleKeeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleKeeper.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-
-    /** The lag of a standby costs a request to Kafka. */
-    private static final Duration BETWEEN_LAGS = Duration.ofSeconds(10);
-
-    /** Until then the third voter has read the order, too. */
-    private static final Duration RESIGN_AFTER = Duration.ofSeconds(3);
-
-    private static final Duration STAND_BACK_FOR = Duration.ofSeconds(8);
+    private static final Duration BETWEEN_MEASURES = Duration.ofSeconds(10);
+    private static final Duration REPEAT_AFTER = Request.HoldRoles.COUNT_FOR.dividedBy(2);
 
     private final NodeConfig config;
-    private final EmbeddedBroker broker;
-    private final QuorumService quorum;
+    private final Path run;
+    private final ServiceName service;
+    private final RoleHolder holder;
     private final DecisionWatch watch;
-    private final Consumer<NodeRoles> held;
 
-    /** One thread for the looks, which never wait, and one for what does. */
+    /** One thread for the looks, which wait only for the guard, and one for what waits for Kafka. */
     private final ScheduledExecutorService looks = thread("roles");
 
     private final ScheduledExecutorService work = thread("roles-work");
-    private volatile boolean caughtUp;
+    private volatile GuardClient guard;
+    private NodeRoles named;
+    private long namedAt;
     private RoleMove seen;
     private RoleMove begun;
 
-    /** @param held told of the roles at each look; of null when they are not known */
-    public RoleKeeper(
-            NodeConfig config,
-            EmbeddedBroker broker,
-            QuorumService quorum,
-            DecisionWatch watch,
-            Consumer<NodeRoles> held) {
+    /** @param run the folder that names the guard's endpoint */
+    public RoleKeeper(NodeConfig config, Path run, ServiceName service, RoleHolder holder, DecisionWatch watch) {
         this.config = config;
-        this.broker = broker;
-        this.quorum = quorum;
+        this.run = run;
+        this.service = service;
+        this.holder = holder;
         this.watch = watch;
-        this.held = held;
     }
 
     private static ScheduledExecutorService thread(String name) {
@@ -68,33 +66,44 @@ public final class RoleKeeper implements AutoCloseable {
     /** To be called once the broker serves. */
     public void start() {
         looks.scheduleWithFixedDelay(this::look, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
-        work.scheduleWithFixedDelay(this::readLag, 0, BETWEEN_LAGS.toMillis(), TimeUnit.MILLISECONDS);
+        work.scheduleWithFixedDelay(this::measure, 0, BETWEEN_MEASURES.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void look() {
         try {
-            held.accept(broker.roles().held(quorum.decides(), caughtUp));
-            watch.cluster().map(ClusterView::settings).ifPresent(settings -> broker.follow(settings.timing()));
+            watch.cluster().map(ClusterView::settings).ifPresent(settings -> holder.follow(settings.timing()));
             follow(watch.nodes().values().stream()
                     .filter(node -> node.roles() != null && node.roles().move() != null)
                     .findFirst()
                     .orElse(null));
-        } catch (RuntimeException unknown) {
-            held.accept(null);
-            LOG.debug("the roles of this node are not known: {}", unknown.toString());
+            name(holder.held());
+        } catch (IOException | RuntimeException unknown) {
+            LOG.debug("the {} service cannot name its roles: {}", service, unknown.toString());
         }
     }
 
-    /** Only two voters beside the active one keep a standby. The others have no lag. */
-    private void readLag() {
+    /** The guard forgets roles that are not repeated. An older guard refuses them, and then no role moves. */
+    private void name(NodeRoles held) throws IOException {
+        long now = System.nanoTime();
+        if (held.equals(named) && now - namedAt < REPEAT_AFTER.toNanos()) {
+            return;
+        }
+        if (guard == null) {
+            guard = GuardClient.connect(run, service.toString(), new GuardListener() {});
+        }
+        named = held;
+        namedAt = now;
+        if (guard.holdRoles(held).refusal().orElse(null) == Refusal.CONNECTION_LOST) {
+            guard = null;
+            named = null;
+        }
+    }
+
+    private void measure() {
         try {
-            QuorumStatus status = quorum.status();
-            boolean keepsNone =
-                    status.changelogLag() < 0 && config.cluster().voters().size() > 3;
-            caughtUp = status.phase() == QuorumStatus.Phase.RUNNING && (status.isCaughtUp() || keepsNone);
+            holder.measure();
         } catch (RuntimeException unknown) {
-            caughtUp = false;
-            LOG.debug("the lag of the standby is not known: {}", unknown.toString());
+            LOG.debug("whether the {} service is in sync is not known: {}", service, unknown.toString());
         }
     }
 
@@ -118,16 +127,7 @@ public final class RoleKeeper implements AutoCloseable {
 
     private void play(RolePart part) {
         try {
-            switch (part) {
-                case NONE -> {}
-                case RESIGN -> {
-                    Thread.sleep(RESIGN_AFTER);
-                    broker.roles().resign();
-                }
-                case STAND_BACK -> broker.roles().standBack(STAND_BACK_FOR);
-                case GIVE_UP -> new TaskHandOver(quorum).giveUp();
-                case STEP_ASIDE -> new TaskHandOver(quorum).stepAside();
-            }
+            holder.play(part);
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException failed) {
@@ -139,5 +139,9 @@ public final class RoleKeeper implements AutoCloseable {
     public void close() {
         looks.shutdownNow();
         work.shutdownNow();
+        GuardClient connected = guard;
+        if (connected != null) {
+            connected.close();
+        }
     }
 }

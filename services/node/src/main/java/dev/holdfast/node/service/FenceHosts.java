@@ -13,13 +13,12 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.fencing.FenceHost;
+import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.messaging.RecordEncoder;
-import dev.holdfast.node.agent.Agent;
 import dev.holdfast.schemas.TopicCatalogue;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
@@ -34,25 +33,21 @@ final class FenceHosts {
     private final NodeConfig config;
     private final NodeFolder folder;
     private final DecisionWatch log;
-    private final Optional<Agent> agent;
     private final NodeBeans.Encoders encoders;
 
     FenceHosts(
             NodeConfig config,
             NodeFolder folder,
             DecisionWatch log,
-            Optional<Agent> agent,
             NodeBeans.Encoders encoders) {
         this.config = config;
         this.folder = folder;
         this.log = log;
-        this.agent = agent;
         this.encoders = encoders;
     }
 
-    /** @param armed whether the guard is armed: all that is known of the lease where heartbeat is another process */
-    FenceHost of(Incarnation incarnation, Producer<byte[], byte[]> producer, BooleanSupplier armed) {
-        return new Host(incarnation, producer, encoders.byService().apply("recovery"), armed);
+    FenceHost of(Incarnation incarnation, Producer<byte[], byte[]> producer, GuardClient guard) {
+        return new Host(incarnation, producer, encoders.byService().apply("recovery"), guard);
     }
 
     /** That of one incarnation. */
@@ -61,13 +56,13 @@ final class FenceHosts {
         private final Incarnation incarnation;
         private final Producer<byte[], byte[]> producer;
         private final RecordEncoder encoder;
-        private final BooleanSupplier armed;
+        private final GuardClient guard;
 
-        Host(Incarnation incarnation, Producer<byte[], byte[]> producer, RecordEncoder encoder, BooleanSupplier armed) {
+        Host(Incarnation incarnation, Producer<byte[], byte[]> producer, RecordEncoder encoder, GuardClient guard) {
             this.incarnation = incarnation;
             this.producer = producer;
             this.encoder = encoder;
-            this.armed = armed;
+            this.guard = guard;
         }
 
         @Override
@@ -82,7 +77,7 @@ final class FenceHosts {
 
         @Override
         public boolean holdsLease() {
-            return agent.map(beating -> beating.leaseMargin().isPositive()).orElseGet(armed::getAsBoolean);
+            return guard.leaseMargin(incarnation).isHeld();
         }
 
         @Override

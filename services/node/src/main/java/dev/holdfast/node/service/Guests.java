@@ -107,7 +107,7 @@ final class Guests implements Follower.Service {
         TopicWriter<AlertReport> alertReports =
                 new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoders.byService().apply("recovery"));
         alerts.begin(incarnation, report -> alertReports.send(report.node(), report));
-        fencing.begin(fenceHosts.of(incarnation, reports, () -> isArmed(guard, incarnation)));
+        fencing.begin(fenceHosts.of(incarnation, reports, guard));
         ReadinessWatch watch = readiness.begin(node, log, guard, reports, WitnessClock.startingAt(present.clockOrigin(), clock)::now);
         return new Running(service, watch, alerts, fencing, reports);
     }
@@ -150,8 +150,9 @@ final class Guests implements Follower.Service {
         }
 
         @Override
-        public void endGuests(String why) throws InterruptedException {
+        public boolean nodeStops(String why) throws InterruptedException {
             service.stopAll(why);
+            return true;
         }
 
         @Override

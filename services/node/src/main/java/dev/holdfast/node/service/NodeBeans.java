@@ -138,7 +138,7 @@ final class NodeBeans {
         return BrokerClients.of(service -> settings(config, folder, service), services.first());
     }
 
-    private static ClientSettings settings(NodeConfig config, NodeFolder folder, ServiceName service) {
+    static ClientSettings settings(NodeConfig config, NodeFolder folder, ServiceName service) {
         return new ClientSettings(
                 config.cluster().brokers(), config.node(), Access.of(config, folder, service));
     }
@@ -236,7 +236,6 @@ final class NodeBeans {
             PoolWatch pool,
             HostWatch host,
             NodeDisks disks,
-            HeldRoles roles,
             FenceService fencing,
             Tally tally) {
         Agent agent = new Agent(new Surroundings(
@@ -245,7 +244,7 @@ final class NodeBeans {
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);
-                }, roles::newest));
+                }));
         host.onCarrierLoss(agent::beatEarly);
         return agent;
     }

@@ -13,11 +13,14 @@ import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.node.roles.RoleKeeper;
+import dev.holdfast.quorum.QuorumRoles;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +44,7 @@ public final class NodeServices implements NodeService {
     private ApplicationContext context;
     private Optional<RequestServer> requests = Optional.empty();
     private Optional<EmbeddedBroker> broker = Optional.empty();
-    private Optional<RoleKeeper> roles = Optional.empty();
+    private final List<RoleKeeper> roles = new ArrayList<>();
     private volatile Supplier<QuorumObservation> looks = () -> QuorumObservation.NOTHING;
 
     /** Which services run in this process. */
@@ -112,14 +115,15 @@ public final class NodeServices implements NodeService {
         if (beats && config.isVoter() && config.cluster().secure()) {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }
-        if (broker.isPresent() && quorum.isPresent() && beats) {
-            roles = Optional.of(new RoleKeeper(config, broker.get(), quorum.get(), watch, context.getBean(HeldRoles.class)::set));
-        }
+        int voters = config.cluster().voters().size();
+        broker.ifPresent(own -> roles.add(new RoleKeeper(config, folder.run(), ServiceName.BROKER, own.roles(), watch)));
+        quorum.ifPresent(own -> roles.add(
+                new RoleKeeper(config, folder.run(), ServiceName.QUORUM, new QuorumRoles(own, voters), watch)));
         context.getBean(IdsFirst.class).thenStart(() -> {
             requests.ifPresent(RequestServer::start);
             watch.begin(clients.reader("decisions"));
             quorum.ifPresent(QuorumService::start);
-            roles.ifPresent(RoleKeeper::start);
+            roles.forEach(RoleKeeper::start);
             followers.start();
             agent.ifPresent(Agent::start);
         });
@@ -137,7 +141,7 @@ public final class NodeServices implements NodeService {
             return;
         }
         context.getBean(IdsFirst.class).close();
-        roles.ifPresent(RoleKeeper::close);
+        roles.forEach(RoleKeeper::close);
         requests.ifPresent(RequestServer::close);
         context.findBean(Agent.class).ifPresent(NodeServices::stop);
         context.getBean(Followers.class).close();

@@ -1,5 +1,6 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.backup.work.NodeWork;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.AgentFacts;
@@ -12,12 +13,12 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.host.clock.MachineClock;
 import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
-import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.backup.BackupOrders;
@@ -36,6 +37,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 
 /** Makes replication and backups for each incarnation of this node over the one volume driver of its folder. */
@@ -56,7 +59,7 @@ public final class Volumes implements Follower.Service {
     private final MachineClock clock;
     private final DecisionWatch log;
     private final BackupOrders backups;
-    private volatile ReplicationService present;
+    private volatile Running present;
 
     Volumes(
             AgentFacts facts,
@@ -69,8 +72,7 @@ public final class Volumes implements Follower.Service {
             RecordDecoder decoder,
             NodeBeans.Encoders encoders,
             MachineClock clock,
-            DecisionWatch log,
-            Optional<Agent> agent)
+            DecisionWatch log)
             throws IOException {
         this.facts = facts;
         this.routes = routes;
@@ -83,7 +85,8 @@ public final class Volumes implements Follower.Service {
         this.encoders = encoders;
         this.clock = clock;
         this.log = log;
-        this.backups = BackupOrders.start(config, folder, facts, storage.driver(), log, agent);
+        this.backups = BackupOrders.start(
+                config.node(), log, new NodeWork(config, folder, facts, storage.driver(), log, this::margin, this::isStopping));
     }
 
     @Override
@@ -105,14 +108,15 @@ public final class Volumes implements Follower.Service {
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
                 clients.reader("replica-commands"), decoder);
-        Running running = new Running(service, backups, reports);
+        Running running = new Running(
+                service, backups, reports, () -> guard.leaseMargin(incarnation), new AtomicBoolean());
         try {
             service.begin(present.orders());
         } catch (IOException | RuntimeException failed) {
             running.close();
             throw failed;
         }
-        this.present = service;
+        this.present = running;
         TopicWriter<BackupReport> backupReports =
                 new TopicWriter<>(TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
         backups.begin(incarnation, report -> backupReports.send(report.guest(), report));
@@ -140,12 +144,30 @@ public final class Volumes implements Follower.Service {
 
     /** How the copies of the guests that run on this node stand. */
     public List<CopyStatus> copies() {
-        ReplicationService service = present;
-        return service == null ? List.of() : service.copies();
+        Running running = present;
+        return running == null ? List.of() : running.service().copies();
     }
 
-    private record Running(ReplicationService service, BackupOrders backups, Producer<byte[], byte[]> reports)
+    private LeaseMargin margin() {
+        Running running = present;
+        return running == null ? LeaseMargin.NONE : running.margin().get();
+    }
+
+    private boolean isStopping() {
+        Running running = present;
+        return running != null && running.stopping().get();
+    }
+
+    private record Running(
+            ReplicationService service, BackupOrders backups, Producer<byte[], byte[]> reports, Supplier<LeaseMargin> margin,
+            AtomicBoolean stopping)
             implements Follower.Work {
+
+        @Override
+        public boolean nodeStops(String why) {
+            stopping.set(true);
+            return false;
+        }
 
         @Override
         public void close() {

@@ -15,6 +15,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.BeatsFile;
@@ -169,6 +170,7 @@ class LifeTest {
     @Test
     void r2HeartbeatsNameTheGuardsGuestsAndQuoteOnlyOtherNodesOfTheCluster() throws Exception {
         node.guard.running = Map.of("db", 7L);
+        node.guard.roles = new NodeRoles(true, false, true, true);
         life.begin();
 
         node.putHeartbeat("stranger", FIRST);
@@ -177,6 +179,7 @@ class LifeTest {
         Heartbeat quoting = node.log.await(Heartbeat.class, beat -> beat.seen().containsKey("b"));
         assertThat(quoting.seen()).containsOnlyKeys("b");
         assertThat(quoting.running()).isEqualTo(Map.of("db", 7L));
+        assertThat(quoting.roles()).isEqualTo(new NodeRoles(true, false, true, true));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.node.agent;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuardStatus;
@@ -34,11 +35,12 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     volatile GuardListener listener;
     volatile PresentIncarnation present;
     volatile Map<String, Long> running = Map.of();
+    volatile NodeRoles roles;
     volatile WatchdogDevice device;
     private final Semaphore feedings = new Semaphore(0);
 
     static GuardStatus status(GuardStatus.State state, int guests) {
-        return new GuardStatus(state, null, Duration.ZERO, Duration.ZERO, guests, true, "");
+        return new GuardStatus(state, null, Duration.ZERO, Duration.ZERO, guests, true, "", Duration.ZERO);
     }
 
     /** Returns after the next feeding, which follows the arming. */
@@ -92,8 +94,8 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     }
 
     @Override
-    public Answer<Map<String, Long>> running() {
-        return new Answer.Given<>(running);
+    public Answer<Reply.Running> running() {
+        return new Answer.Given<>(new Reply.Running(running, roles));
     }
 
     @Override

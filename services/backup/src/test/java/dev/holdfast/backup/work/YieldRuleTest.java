@@ -1,13 +1,12 @@
-package dev.holdfast.node.backup;
+package dev.holdfast.backup.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.backup.work.TestGuests;
-import dev.holdfast.backup.work.YieldRule;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.guard.client.LeaseMargin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +23,14 @@ class YieldRuleTest {
 
     @Test
     void itGoesOnBesideGuestsThatRunAndHeartbeatsThatAreALittleSlow() {
-        assertThat(rule.reason(before, false, Duration.ofSeconds(5), LEASE)).isEmpty();
+        assertThat(rule.reason(before, false, exact(5_000), LEASE)).isEmpty();
     }
 
     @Test
     void itGivesWayWithLessThanHalfOfTheLeaseAndWhenTheNodeStops() {
-        assertThat(rule.reason(before, false, Duration.ofMillis(4_999), LEASE))
+        assertThat(rule.reason(before, false, exact(4_999), LEASE))
                 .contains("the heartbeats of node b are acknowledged late");
-        assertThat(rule.reason(before, true, LEASE, LEASE)).contains("node b is stopping");
+        assertThat(rule.reason(before, true, exact(10_000), LEASE)).contains("node b is stopping");
     }
 
     @Test
@@ -45,17 +44,22 @@ class YieldRuleTest {
     }
 
     @Test
-    void theMarginOfAnotherProcessIsReadFromItsMetrics() {
-        assertThat(
-                        ScrapedMargin.in(
-                                "# TYPE holdfast_lease_margin_seconds gauge\nholdfast_lease_margin_seconds{node=\"b\"} 9.25\nx 1\n"))
-                .contains(Duration.ofMillis(9_250));
-        assertThat(ScrapedMargin.in("holdfast_guard_margin_seconds{node=\"b\"} 4.0\n"))
-                .isEmpty();
+    void besideAnOlderGuardItGoesOnUntilThatIsNoLongerFed() {
+        assertThat(rule.reason(before, false, capped(1_000), LEASE)).isEmpty();
+        assertThat(rule.reason(before, false, capped(750), LEASE)).isEmpty();
+        assertThat(rule.reason(before, false, capped(499), LEASE)).isPresent();
+    }
+
+    private static LeaseMargin exact(long millis) {
+        return new LeaseMargin(Duration.ofMillis(millis), false);
+    }
+
+    private static LeaseMargin capped(long millis) {
+        return new LeaseMargin(Duration.ofMillis(millis), true);
     }
 
     private Optional<String> reasonIn(GuestPhase phase) {
-        return rule.reason(List.of(TestGuests.guest(DB, phase, null)), false, LEASE, LEASE);
+        return rule.reason(List.of(TestGuests.guest(DB, phase, null)), false, exact(10_000), LEASE);
     }
 
     private static List<GuestPhase> wayTo(String node) {

@@ -1,10 +1,7 @@
-package dev.holdfast.node.roles;
-
-import dev.holdfast.core.roles.LeadingRole;
-import dev.holdfast.core.roles.RoleMove;
+package dev.holdfast.core.roles;
 
 /** What one voter does in a move of a role. */
-enum RolePart {
+public enum RolePart {
     /** It is to get the role, or cannot help. */
     NONE,
     /** It is the controller, and resigns. */
@@ -20,7 +17,7 @@ enum RolePart {
     private static final int MOST_TO_CHOOSE = 3;
 
     /** The part of that node in a move away from another one, or from itself. */
-    static RolePart of(String node, String from, RoleMove move, int voters) {
+    public static RolePart of(String node, String from, RoleMove move, int voters) {
         if (node.equals(move.to())) {
             return NONE;
         }
