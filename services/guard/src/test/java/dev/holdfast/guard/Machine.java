@@ -316,6 +316,7 @@ final class Machine implements AutoCloseable {
                 File.pathSeparator,
                 locationOf(GuardMain.class),
                 locationOf(ServicesProcess.class),
+                locationOf(SmallJvm.class),
                 locationOf(Incarnation.class));
     }
 
