@@ -4,10 +4,10 @@ import dev.holdfast.view.Failure;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
-import io.micronaut.inject.BeanDefinitionReference;
+import io.micronaut.http.ssl.CertificateProvider;
+import io.micronaut.inject.qualifiers.Qualifiers;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,10 @@ public final class Server implements AutoCloseable {
             Map.entry("server.netty.max-initial-line-length", 32_768),
             Map.entry("server.netty.max-header-size", 32_768),
             Map.entry("server.netty.request-decompression-enabled", false),
+            Map.entry("server.ssl.key-name", ServerCertificate.NAME),
+            Map.entry("server.ssl.key.password", ServerCertificate.NAME),
             Map.entry("server.ssl.handshake-timeout", REQUEST_WITHIN),
-            // Under our referrer policy a browser's forms have "Origin: null". SecurityFilter checks where they are from.
+            // Under our referrer policy forms have "Origin: null". SecurityFilter checks where they are from.
             Map.entry("server.cors.localhost-pass-through", true),
             Map.entry("server.netty.parent.threads", 1),
             Map.entry("server.netty.parent.shutdown-quiet-period", Duration.ZERO),
@@ -75,13 +77,14 @@ public final class Server implements AutoCloseable {
         ApplicationContext context = ApplicationContext.builder()
                 .beansPredicate(bean -> !bean.getClass().getName().startsWith("dev.holdfast.node."))
                 .singletons(endpoint)
-                .singletons(certificate.stream().toArray())
                 .singletons(shown)
                 .properties(settings)
                 .enableDefaultPropertySources(false)
                 .deduceEnvironment(false)
                 .banner(false)
                 .start();
+        certificate.ifPresent(keys ->
+                context.registerSingleton(CertificateProvider.class, keys, Qualifiers.byName(ServerCertificate.NAME)));
         Server server = new Server(context, limits);
         try {
             server.netty.start();
@@ -97,11 +100,6 @@ public final class Server implements AutoCloseable {
         Stream.of(logins).forEach(context::registerSingleton);
         limits.accept();
         return this;
-    }
-
-    /** What Micronaut chooses the controllers and filters from. */
-    public Collection<BeanDefinitionReference<Object>> beans() {
-        return context.getBeanDefinitionReferences();
     }
 
     public int port() {

@@ -4,13 +4,13 @@ import dev.holdfast.cluster.security.Pem;
 import dev.holdfast.cluster.security.PemIdentity;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
+import io.micronaut.http.ssl.CertificateProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.MessageDigest;
-import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -18,17 +18,20 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedKeyManager;
+import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** The certificate that browsers are shown. When its files are replaced, new connections get the new one. */
-public final class ServerCertificate {
+public final class ServerCertificate implements CertificateProvider {
+
+    /** Of this provider and of its key. It is also the password of the key store, which is only in memory. */
+    static final String NAME = "console";
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerCertificate.class);
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     private static final Duration SELF_SIGNED_FOR = Duration.ofDays(10 * 365);
 
     private final Path certificateFile;
@@ -72,13 +75,30 @@ public final class ServerCertificate {
         }
     }
 
-    SSLContext context() {
+    @Override
+    public String getName() {
+        return NAME;
+    }
+
+    @Override
+    public Publisher<KeyStore> getKeyStore() {
+        return Flux.interval(LOOK_EVERY, Schedulers.boundedElastic())
+                .startWith(0L)
+                .map(_ -> current())
+                .distinctUntilChanged()
+                .map(ServerCertificate::stored);
+    }
+
+    /** Unlike PKCS #12, JKS takes a chain in any order. */
+    private static KeyStore stored(PemIdentity identity) {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {new Keys()}, null, null);
-            return context;
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has TLS", impossible);
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
+            store.setKeyEntry(NAME, identity.key(), NAME.toCharArray(), chain);
+            return store;
+        } catch (GeneralSecurityException | IOException impossible) {
+            throw new IllegalStateException("every JDK has this key store", impossible);
         }
     }
 
@@ -126,44 +146,6 @@ public final class ServerCertificate {
                             + "PEM file with a private RSA or EC key that has no passphrase"));
         } catch (IOException unreadable) {
             throw Failure.badInput("--key " + keyFile + " cannot be read: " + Reason.of(unreadable));
-        }
-    }
-
-    private final class Keys extends X509ExtendedKeyManager {
-
-        @Override
-        public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
-            return current().key().getAlgorithm().equals(keyType) ? keyType : null;
-        }
-
-        @Override
-        public X509Certificate[] getCertificateChain(String alias) {
-            return current().chain().toArray(X509Certificate[]::new);
-        }
-
-        @Override
-        public PrivateKey getPrivateKey(String alias) {
-            return current().key();
-        }
-
-        @Override
-        public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
-            return chooseEngineServerAlias(keyType, issuers, null);
-        }
-
-        @Override
-        public String[] getServerAliases(String keyType, Principal[] issuers) {
-            return chooseEngineServerAlias(keyType, issuers, null) == null ? null : new String[] {keyType};
-        }
-
-        @Override
-        public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
-            return null;
-        }
-
-        @Override
-        public String[] getClientAliases(String keyType, Principal[] issuers) {
-            return null;
         }
     }
 }

@@ -25,6 +25,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
@@ -34,6 +35,7 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,20 +62,27 @@ class ServerCertificateTest {
     }
 
     @Test
+    @Timeout(120)
     void underTlsCookiesAreSecureAndARenewedCertificateIsShownWithoutARestart() throws Exception {
         Path certificate = folder.resolve("fullchain.pem");
         Path key = folder.resolve("privkey.pem");
         write("EC", true, certificate, key);
-        try (Server server = Server.bind(TestServer.LOOPBACK, Optional.of(new ServerCertificate(certificate, key)))) {
+        ServerCertificate shown = new ServerCertificate(certificate, key);
+        String first = shown.fingerprint();
+        try (Server server = Server.bind(TestServer.LOOPBACK, Optional.of(shown))) {
             String login = TestServer.serve(server, folder);
             Certificate old = Pem.certificates(Files.readString(certificate)).getFirst();
             assertThat(ask(server, login, old)).contains("__Host-holdfast-session-8443=", "; Secure");
 
             Files.writeString(key, "half written");
             Files.setLastModifiedTime(key, FileTime.fromMillis(1000));
+            assertThat(shown.fingerprint()).isEqualTo(first);
             assertThat(ask(server, login, old)).contains("303");
 
             write("RSA", true, certificate, key);
+            while (isShown(server, old)) {
+                Thread.sleep(50);
+            }
             assertThat(ask(server, login, Pem.certificates(Files.readString(certificate)).getFirst()))
                     .contains("303");
         }
@@ -139,6 +148,14 @@ class ServerCertificateTest {
             writer.writeObject(object);
         }
         return text.toString();
+    }
+
+    private static boolean isShown(Server server, Certificate certificate) throws Exception {
+        try {
+            return ask(server, "/", certificate).contains("303");
+        } catch (SSLHandshakeException another) {
+            return false;
+        }
     }
 
     /** The head of the answer, to a client that trusts only this certificate. */
