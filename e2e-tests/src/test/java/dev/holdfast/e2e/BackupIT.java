@@ -13,6 +13,7 @@ import dev.holdfast.core.event.BackupEvent.MakeBackup;
 import dev.holdfast.core.event.GuestEvent.GuestUnanswering;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
+import dev.holdfast.core.event.StorageEvent.ReplacementOrdered;
 import dev.holdfast.setup.local.NodeProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -194,6 +195,9 @@ class BackupIT {
         assertThat(live(GUEST).resolve(LETTER)).hasBinaryContent(letter);
         assertThat(traces.volume(owner, GUEST).resolve("aside/before-restore").resolve(LETTER))
                 .hasContent("encrypted by somebody");
+        assertThat(cluster.events(ReplacementOrdered.class)).singleElement().matches(order -> order.node()
+                .equals(owner));
+        assertThat(cluster.holdfast("events").text()).contains("has its volume on " + owner + " replaced by backup");
         cluster.awaitReplicated();
         assertThat(cluster.holdfast("replicas").text()).contains("before-restore");
     }

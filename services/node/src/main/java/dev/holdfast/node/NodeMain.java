@@ -22,6 +22,7 @@ import dev.holdfast.node.process.ParentWatch;
 import dev.holdfast.node.process.UnpackedCode;
 import dev.holdfast.node.retention.RetentionService;
 import dev.holdfast.node.service.AccessKeeper;
+import dev.holdfast.node.service.LoneBroker;
 import dev.holdfast.node.service.NodeServices;
 import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
@@ -95,6 +96,8 @@ public final class NodeMain {
                 if (config.isVoter() && named.contains(ServiceName.HEARTBEAT)) {
                     services.add(VoterAlerts.begin(config, folder, own::look));
                 }
+            } else if (config.isVoter()) {
+                services.add(new LoneBroker(config, folder));
             }
             if (config.isVoter() && named.contains(ServiceName.BROKER)) {
                 services.add(new RetentionService(config, folder));

@@ -2,6 +2,7 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.VolumeReplacement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -26,6 +27,9 @@ public interface GuestVolumes {
     default boolean lacksRoom(String guest) {
         return false;
     }
+
+    /** Puts a staged backup in the place of the live volume, if that is ordered. The log's order may be null. */
+    void replace(String guest, VolumeReplacement order) throws IOException;
 
     /** Empty if the volume of a guest that has run before is there. */
     Optional<Problem> missing(String guest) throws IOException;

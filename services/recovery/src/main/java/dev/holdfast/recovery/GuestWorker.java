@@ -141,6 +141,9 @@ final class GuestWorker implements AutoCloseable {
             return;
         }
         String volume = order.spec().storageName();
+        if (!order.newVolume()) {
+            node.volumes().replace(volume, order.replacement());
+        }
         Optional<GuestVolumes.Problem> problem =
                 order.newVolume() ? node.volumes().create(volume) : node.volumes().missing(volume);
         if (problem.isPresent()) {

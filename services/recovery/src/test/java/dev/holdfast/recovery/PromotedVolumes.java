@@ -2,6 +2,7 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.core.volume.VolumeRule;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,6 +33,9 @@ record PromotedVolumes(long epoch, Snapshot newest) implements GuestVolumes {
     public Path live(String guest) {
         return Path.of("/");
     }
+
+    @Override
+    public void replace(String guest, VolumeReplacement order) {}
 
     @Override
     public Optional<Problem> missing(String guest) {

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.recovery.GuestVolumes;
@@ -70,8 +71,12 @@ final class Storage implements GuestVolumes {
     }
 
     @Override
+    public void replace(String guest, VolumeReplacement order) throws IOException {
+        new Replacement(volumes, dataset, guest).carryOut(driver, order);
+    }
+
+    @Override
     public Optional<Problem> missing(String guest) throws IOException {
-        new Replacement(volumes, dataset, guest).carryOut(driver);
         return driver.hasLive(guest)
                 ? driver.whyUnusable(guest).map(reason -> new Problem(reason, false))
                 : Optional.of(new Problem("there is no live volume at " + live(guest), driver.isUntouched(guest)));

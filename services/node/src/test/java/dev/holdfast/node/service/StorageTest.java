@@ -86,6 +86,8 @@ class StorageTest {
         staged.complete();
         new Replacement(storage.live(GUEST).getParent().getParent(), Optional.empty(), GUEST).order(3);
 
+        storage.replace(GUEST, null);
+
         assertThat(storage.missing(GUEST)).isEmpty();
 
         assertThat(storage.live(GUEST).resolve("row")).hasContent("restored");

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * <ol>
  *   <li>Stage the backup on the node that wrote last, while the guest runs.
  *   <li>Allow the guest on that node alone, and stop it. No replica can be promoted from here on.
- *   <li>Order the {@link Replacement} and start the guest. The node keeps the old volume as a branch.
+ *   <li>Order the {@link Replacement} on the log, and start the guest. The node keeps the old volume as a branch.
  *   <li>Allow each other node again once its replica is of the restored data.
  * </ol>
  *
@@ -99,7 +99,8 @@ public final class InPlace {
                         Purpose.REPLACE, id, untied, folder -> site.fetcher().fetch(backup, folder));
                 untied = untied == null ? rulesOf(guest()) : untied;
                 staging.write(new RestoreNote(Purpose.REPLACE, id, true, untied));
-                stop(staging, untied, before.isPresent());
+                stop(untied, before.isPresent());
+                order(staging.replacement(), id);
             }
             untie(staging, untied, start(staging)).ifPresent(notes::add);
         }
@@ -137,7 +138,7 @@ public final class InPlace {
         return !now.equals(untied) && (isPart || now.equals(new Rules(List.of(node), List.of())));
     }
 
-    private void stop(Staging staging, Rules untied, boolean wasTied) throws IOException {
+    private void stop(Rules untied, boolean wasTied) throws IOException {
         GuestState running = guest();
         requireNewestHere(running);
         site.say("The backup is whole on " + node + ". Stopping " + name);
@@ -152,7 +153,12 @@ public final class InPlace {
             declare(untied, running.requested());
         }
         requireNewestHere(stopped);
-        staging.replacement().order(site.cluster().state().epochs());
+    }
+
+    private void order(Replacement replacement, String backup) throws IOException {
+        if (!site.cluster().order(new OperatorCommand.ReplaceVolume(name, node, backup, replacement.label()))) {
+            replacement.order(site.cluster().state().epochs());
+        }
     }
 
     /** Returns an epoch from which on all snapshots are of the restored data. */

@@ -5,7 +5,9 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.guest.FirstStart;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.read.StateReader;
+import java.time.Instant;
 
 /** A cluster that is reached through its log. */
 record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements RestoreCluster {
@@ -23,6 +25,16 @@ record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStar
     @Override
     public boolean ask(OperatorCommand.Request request) {
         return operator.ask(request).accepted();
+    }
+
+    @Override
+    public boolean order(OperatorCommand.ReplaceVolume order) {
+        OperatorCommand sample = new OperatorCommand("", "", "", Instant.EPOCH, order);
+        if (!operator.access().codecs().of(TopicCatalogue.OPERATOR_COMMANDS).carriesAllOf(sample)) {
+            return false;
+        }
+        operator.ask(order).orFailed();
+        return true;
     }
 
     @Override

@@ -18,6 +18,13 @@ public interface RestoreCluster {
     /** Whether it was accepted. */
     boolean ask(OperatorCommand.Request request);
 
+    /**
+     * Puts the order on the log, and throws a {@link Failure} if it is refused.
+     *
+     * @return false if the schemas in force cannot carry it
+     */
+    boolean order(OperatorCommand.ReplaceVolume order);
+
     /** Adds a guest, waits until it has started on the node that has its data, and then allows its other nodes. */
     void startFirst(GuestSpec spec);
 

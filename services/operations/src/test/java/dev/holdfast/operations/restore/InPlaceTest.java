@@ -54,9 +54,9 @@ class InPlaceTest {
 
     @Test
     void afterACutAtAnyStepTheSameCommandGoesOnAndNoOlderReplicaIsEverAllowed() throws Exception {
-        // One fetch, before and after each of three declarations, and one request. A cut after the last one leaves
-        // nothing to do.
-        for (int cut = 1; cut <= 7; cut++) {
+        // One fetch, before and after the order and each of three declarations, and one request. A cut after the last
+        // one leaves nothing to do.
+        for (int cut = 1; cut <= 9; cut++) {
             givenARunningGuestWithReplicas("cut" + cut);
             AtomicInteger left = new AtomicInteger(cut);
             cluster.atChange = () -> {
@@ -78,6 +78,36 @@ class InPlaceTest {
             assertThat(shop().runners()).hasSize(1);
             assertThat(Staging.note(cluster.node, "shop")).isEmpty();
         }
+    }
+
+    @Test
+    void itWorksWhileThePreviousReleasesSchemasAreInForce() throws Exception {
+        givenARunningGuestWithReplicas("a");
+        cluster.hasOlderSchemas = true;
+
+        replace("first");
+
+        assertThat(cluster.row("shop")).hasContent("first");
+    }
+
+    @Test
+    void anOrderOnTheLogIsVoidOnceAnotherBackupIsStaged() throws Exception {
+        givenARunningGuestWithReplicas("a");
+        cluster.atChange = () -> {
+            if (shop().replacement() != null) {
+                throw new CancellationException();
+            }
+        };
+        assertThatThrownBy(() -> replace("first")).isInstanceOf(CancellationException.class);
+        cluster.atChange = () -> {};
+        try (Staging staging = new Staging(cluster.node, "shop")) {
+            staging.stage(
+                    RestoreNote.Purpose.REPLACE, "other", null, into -> Files.writeString(into.resolve("row"), "other"));
+        }
+
+        cluster.declare(SHOP);
+
+        assertThat(cluster.row("shop")).hasContent("present");
     }
 
     private void requireSafe() {

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
@@ -20,6 +21,7 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
+import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
@@ -58,6 +60,8 @@ public final class SmallCluster implements RestoreCluster {
     Runnable atChange = () -> {};
 
     int fetches;
+
+    boolean hasOlderSchemas;
     private ClusterState state = ClusterState.EMPTY;
 
     SmallCluster(Path volumes) throws IOException {
@@ -185,7 +189,7 @@ public final class SmallCluster implements RestoreCluster {
                 driver.create(guest.name());
                 node.staged(guest.name()).takeOver(node.live(guest.name()));
             } else {
-                new Replacement(node.volumes(), node.dataset(), guest.name()).carryOut(driver);
+                new Replacement(node.volumes(), node.dataset(), guest.name()).carryOut(driver, guest.replacement());
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -211,6 +215,21 @@ public final class SmallCluster implements RestoreCluster {
                             Duration.ZERO,
                             null));
         }
+        return true;
+    }
+
+    @Override
+    public boolean order(OperatorCommand.ReplaceVolume order) {
+        if (hasOlderSchemas) {
+            return false;
+        }
+        atChange.run();
+        apply(new StorageEvent.ReplacementOrdered(
+                order.guest(),
+                order.node(),
+                "test",
+                new VolumeReplacement(order.backup(), order.label(), state.epochs())));
+        atChange.run();
         return true;
     }
 

@@ -1,18 +1,21 @@
 package dev.holdfast.storage.staging;
 
+import dev.holdfast.core.volume.VolumeReplacement;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
- * The order to put a staged volume in the place of a guest's live volume. A person's command gives it, and the node carries it out at
- * the guest's next start, when the guest runs nowhere. The live volume becomes a branch.
+ * Puts a staged volume in the place of a guest's live volume, at the guest's next start, when it runs nowhere. The live
+ * volume becomes a branch. The order comes from the log, and names the label of the staged data. While the previous
+ * release's schemas are in force, the order is a file.
  */
 public final class Replacement {
 
@@ -21,6 +24,7 @@ public final class Replacement {
 
     private final String guest;
     private final StagedVolume staged;
+    private final Path label;
     private final Path order;
     /** The epoch of the last order that was carried out. */
     private final Path done;
@@ -30,12 +34,20 @@ public final class Replacement {
         this.guest = guest;
         this.staged = StagedVolume.of(volumes, dataset, guest);
         this.order = StagedVolume.place(volumes).resolve(guest + ".replaces");
+        this.label = order.resolveSibling(guest + ".label");
         this.done = order.resolveSibling(guest + ".replaced");
     }
 
-    /** Gives the order. It is void for a live volume that was promoted after that epoch: the guest has been elsewhere since. */
+    /** Gives what is staged a new label, for an order to name. */
+    public String label() throws IOException {
+        String fresh = UUID.randomUUID().toString();
+        AtomicFile.replace(label, fresh);
+        return fresh;
+    }
+
+    /** Gives the order as a file; see {@link VolumeReplacement#epoch}. */
     public void order(long epoch) throws IOException {
-        write(order, epoch);
+        AtomicFile.replace(order, Long.toString(epoch));
     }
 
     /** Whether the volume was replaced after that epoch. Then a copy of that epoch is older, whatever the snapshots here say. */
@@ -43,22 +55,29 @@ public final class Replacement {
         return read(done).filter(ordered -> ordered >= epoch).isPresent();
     }
 
+    /** Makes every order void. To be called before the staged data changes. */
     public void withdraw() throws IOException {
-        if (Files.deleteIfExists(order)) {
-            sync(order.getParent());
+        for (Path file : List.of(label, order)) {
+            if (Files.deleteIfExists(file)) {
+                Durable.sync(file.getParent());
+            }
         }
     }
 
-    /** Does what was ordered, if anything. It can run again after a cut at any step. The guest must not run. */
-    public void carryOut(VolumeDriver driver) throws IOException {
-        Long epoch = read(order).orElse(null);
+    /**
+     * Does what was ordered, if anything. It can run again after a cut at any step. The guest must not run.
+     *
+     * @param logged the order on the log; null for none
+     */
+    public void carryOut(VolumeDriver driver, VolumeReplacement logged) throws IOException {
+        Long epoch = names(logged) ? Long.valueOf(logged.epoch()) : read(order).orElse(null);
         if (epoch == null) {
             return;
         }
         boolean isVoid =
                 driver.origin(guest).filter(origin -> origin.epoch() > epoch).isPresent();
         if (!isVoid && staged.stage() == StagedVolume.Stage.WHOLE) {
-            write(done, epoch);
+            AtomicFile.replace(done, epoch.toString());
             exchange(driver);
         }
         if (driver.hasLive(guest)) {
@@ -67,6 +86,10 @@ public final class Replacement {
             staged.started();
         }
         withdraw();
+    }
+
+    private boolean names(VolumeReplacement logged) throws IOException {
+        return logged != null && Files.exists(label) && Files.readString(label).equals(logged.label());
     }
 
     private void exchange(VolumeDriver driver) throws IOException {
@@ -91,19 +114,6 @@ public final class Replacement {
             return Optional.empty();
         } catch (NumberFormatException damaged) {
             throw new IOException(file + " is damaged. Delete it, and run 'backup restore --replace' again", damaged);
-        }
-    }
-
-    private static void write(Path file, long epoch) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".next");
-        sync(Files.writeString(next, Long.toString(epoch)));
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        sync(file.getParent());
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

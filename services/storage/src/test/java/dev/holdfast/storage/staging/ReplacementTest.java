@@ -3,6 +3,7 @@ package dev.holdfast.storage.staging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Increment;
@@ -40,6 +41,7 @@ class ReplacementTest {
     private VolumeDriver driver;
     private StagedVolume staged;
     private Replacement replacement;
+    private VolumeReplacement logged;
 
     private void given(VolumeDriver kind, Optional<String> dataset) throws IOException {
         driver = kind;
@@ -54,6 +56,39 @@ class ReplacementTest {
         given(DirectoryDriver.open(folder.resolve("a")), Optional.empty());
     }
 
+    private void order() throws IOException {
+        logged = new VolumeReplacement("1f2e", replacement.label(), 1);
+    }
+
+    @Test
+    void anOrderIsCarriedOutOnceAndOnlyForTheDataThatItNames() throws IOException {
+        givenDirectories();
+        staged.complete();
+        order();
+        replacement.carryOut(driver, new VolumeReplacement("1f2e", "another", 1));
+        replacement.carryOut(driver, null);
+        assertThat(row()).hasContent("present!");
+
+        replacement.carryOut(driver, logged);
+        Files.writeString(staged.open().resolve("row"), "staged later");
+        staged.complete();
+        replacement.carryOut(driver, logged);
+
+        assertThat(row()).hasContent("restored");
+    }
+
+    @Test
+    void anOrderThatThePreviousReleaseLeftAsAFileIsCarriedOut() throws IOException {
+        givenDirectories();
+        staged.complete();
+        Path file = Files.writeString(folder.resolve("a/.import/shop.replaces"), "1");
+
+        replacement.carryOut(driver, null);
+
+        assertThat(row()).hasContent("restored");
+        assertThat(file).doesNotExist();
+    }
+
     private Path row() {
         return driver.livePath(GUEST).resolve("row");
     }
@@ -61,10 +96,10 @@ class ReplacementTest {
     @Test
     void neitherAPartialVolumeNorOneWithoutAnOrderIsTaken() throws IOException {
         givenDirectories();
-        replacement.order(1);
-        replacement.carryOut(driver);
+        order();
+        replacement.carryOut(driver, logged);
         staged.complete();
-        replacement.carryOut(driver);
+        replacement.carryOut(driver, logged);
 
         assertThat(row()).hasContent("present!");
         assertThat(driver.asides(GUEST)).isEmpty();
@@ -82,12 +117,12 @@ class ReplacementTest {
     void anExchangeThatWasCutGoesOn() throws IOException {
         givenDirectories();
         staged.complete();
-        replacement.order(1);
+        order();
         driver.setAside(GUEST, Replacement.BRANCH, driver.divergence(GUEST, ""));
-        replacement.carryOut(driver);
+        replacement.carryOut(driver, logged);
         // The order outlived the exchange.
-        replacement.order(1);
-        replacement.carryOut(driver);
+        order();
+        replacement.carryOut(driver, logged);
 
         assertThat(row()).hasContent("restored");
         assertThat(driver.asides(GUEST)).hasSize(1);
@@ -97,12 +132,12 @@ class ReplacementTest {
     void anOrderIsVoidOnceTheGuestHasBeenElsewhere() throws IOException {
         givenDirectories();
         staged.complete();
-        replacement.order(1);
+        order();
         String snapshot = snapshot(2);
         driver.dropLiveHeldBy(GUEST, snapshot);
         driver.promote(GUEST, new LiveOrigin(3, LIFE, snapshot));
 
-        replacement.carryOut(driver);
+        replacement.carryOut(driver, logged);
 
         assertThat(row()).hasContent("present!");
     }
@@ -143,9 +178,9 @@ class ReplacementTest {
         String before = snapshot(1);
         send(before, other, List.of());
         staged.complete();
-        replacement.order(1);
+        order();
 
-        replacement.carryOut(driver);
+        replacement.carryOut(driver, logged);
 
         assertThat(row()).hasContent("restored");
         assertThat(replacement.cameAfter(1)).isTrue();
