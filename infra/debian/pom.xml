@@ -34,6 +34,21 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>class-archive</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${jdeb.skip}</skip>
+              <executable>${java}</executable>
+              <arguments>
+                <argument>-cp</argument>
+                <argument>${project.basedir}/../../services/cli/target/lib/*</argument>
+                <argument>dev.holdfast.lab.training.Training</argument>
+                <argument>${project.basedir}/../../services/cli/target/lib</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>man-pages-and-completion</id>
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
@@ -63,7 +78,7 @@
             <data>
               <src>${project.basedir}/../../services/cli/target/lib</src>
               <type>directory</type>
-              <includes>*.jar</includes>
+              <includes>*.jar,classes.list</includes>
               <!-- Also what a build of an earlier release may have left there. -->
               <excludes>${laboratory},rocksdbjni-*,flink-*</excludes>
               <mapper><type>perm</type><prefix>/usr/lib/holdfast/lib</prefix></mapper>

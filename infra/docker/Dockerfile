@@ -6,14 +6,14 @@
 ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}
 COPY services/cli/target/lib /opt/holdfast/lib
+# The class archive, for this Java. Without it all works, only slower.
+RUN java -cp '/opt/holdfast/lib/*' dev.holdfast.host.process.ClassArchive /opt/holdfast/lib || true
 COPY infra/examples /opt/holdfast/infra/examples
 COPY infra/docker/holdfast infra/docker/healthy /usr/local/bin/
-COPY infra/docker/loaded-classes /opt/holdfast/
-RUN /opt/holdfast/loaded-classes
 # Empty volumes that are mounted here belong to whom docker-compose.yml runs everything as: nothing in it has to be root.
 RUN mkdir -p /data/a /data/b /data/c /console && chown -R 10001:10001 /data /console
 # So that the examples are where the documentation says.
 WORKDIR /opt/holdfast
-ENV HOLDFAST_DATA=/data HOLDFAST_NODE_JAVA_OPTS="-Xlog:cds*=off -XX:SharedArchiveFile=/opt/holdfast/classes/node.jsa"
+ENV HOLDFAST_DATA=/data
 ENTRYPOINT ["holdfast"]
 CMD ["--help"]

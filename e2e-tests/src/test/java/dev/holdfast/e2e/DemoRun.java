@@ -2,6 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.host.process.ClassArchive;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,9 @@ final class DemoRun {
     static List<String> holdfast(Path libraries, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED", "-cp", libraries + "/*", "dev.holdfast.cli.Main"));
+                "--enable-native-access=ALL-UNNAMED"));
+        command.addAll(ClassArchive.optionsFor(libraries + "/*"));
+        command.add("dev.holdfast.cli.Main");
         command.addAll(List.of(arguments));
         return command;
     }
@@ -54,7 +57,7 @@ final class DemoRun {
         List<String> command = holdfast("demo");
         command.addAll(List.of(options));
         command.addAll(List.of("--profile", "fast", "--limit", "40s", "-o", "json"));
-        Process demo = Distribution.withArchive(new ProcessBuilder(command))
+        Process demo = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(new File(folder.toFile(), "demo-" + name + ".err"))

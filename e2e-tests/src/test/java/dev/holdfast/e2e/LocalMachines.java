@@ -6,7 +6,6 @@ import dev.holdfast.lab.guest.ShopDatabase;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.NodeProcess;
-import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ final class LocalMachines implements Machines {
 
     /** @param data folder of a cluster that is off */
     LocalMachines(Path data, Path evidence) {
-        this.cluster = LocalCluster.open(data, Distribution.NODE_OPTIONS);
+        this.cluster = LocalCluster.open(data);
         this.evidence = evidence;
     }
 
@@ -143,17 +142,6 @@ final class LocalMachines implements Machines {
 
     @Override
     public void close() {
-        if (Distribution.lacksArchive()) {
-            stopOneInOrder();
-        }
         cluster.killAll();
-    }
-
-    private void stopOneInOrder() {
-        try {
-            cluster.stopNode(config().nodes().getFirst(), Duration.ofSeconds(25));
-        } catch (Failure stillRuns) {
-            // Then the next cluster starts as slowly as this one.
-        }
     }
 }

@@ -2,36 +2,70 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.JavaProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** After an upgrade, a supervisor of the first release starts the node with the jars that it knew. */
+/**
+ * After an upgrade, a supervisor of an earlier release starts node and guard with the jars that it knew. Other libraries
+ * are left out here, as their versions are in their names.
+ */
+@ParameterizedClass
+@ValueSource(strings = {OldClassPathIT.FIRST_RELEASE, OldClassPathIT.FIRST_RELEASE + " backup cluster console lab view"})
 class OldClassPathIT {
 
-    @Test
-    void theNodeFindsTheModuleThatReadsItsConfiguration(@TempDir Path folder) throws IOException {
-        Path config = Files.writeString(folder.resolve("node.yaml"), "[");
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    static final String FIRST_RELEASE =
+            "audit cli core encoding guard heartbeat messaging node quorum recovery replication schemas simulator";
 
-        Process node = new ProcessBuilder(java, "-cp", oldClassPath(), "dev.holdfast.node.NodeMain", config.toString())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
+    private final String modules;
 
-        assertThat(node.inputReader().readAllAsString()).contains("node.yaml").doesNotContain("NoClassDefFound");
+    @TempDir
+    private Path folder;
+
+    OldClassPathIT(String modules) {
+        this.modules = modules;
     }
 
-    private static String oldClassPath() throws IOException {
-        try (Stream<Path> jars = Files.list(Distribution.LIBRARIES)) {
-            return jars.filter(jar -> !jar.getFileName().toString().matches("holdfast-(cluster|view|lab)-.*"))
-                    .map(Path::toString)
-                    .collect(Collectors.joining(File.pathSeparator));
-        }
+    @Test
+    void theNodeFindsTheModulesThatReadItsConfiguration() throws IOException {
+        Path config = Files.writeString(folder.resolve("node.yaml"), "[");
+
+        assertThat(run("dev.holdfast.node.NodeMain", config.toString()).output())
+                .contains("node cannot start", "node.yaml")
+                .doesNotContain("NoClassDefFound");
+    }
+
+    @Test
+    void theGuardRunsUntilItsInputEnds() throws IOException {
+        Command.Result guard =
+                run("dev.holdfast.guard.GuardMain", "--name", "a", "--machine", "old", "--run", folder.toString());
+
+        assertThat(guard.output()).contains("guarding a");
+        assertThat(guard.status()).as(guard.output()).isZero();
+    }
+
+    private Command.Result run(String... mainAndArguments) throws IOException {
+        String classPath = Stream.of(modules.split(" "))
+                .map(module -> Distribution.LIBRARIES.resolve("holdfast-" + module + "-0.1.0-SNAPSHOT.jar"))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+        List<String> command =
+                new ArrayList<>(List.of(JavaProgram.ofThisProcess().java().toString(), "-cp", classPath));
+        command.addAll(List.of(mainAndArguments));
+        return Command.of(command)
+                .with(process -> process.directory(folder.toFile()))
+                .withErrors()
+                .run();
     }
 }

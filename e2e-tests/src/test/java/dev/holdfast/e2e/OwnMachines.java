@@ -109,8 +109,7 @@ abstract class OwnMachines {
 
     private void start(String node) {
         try {
-            supervisors.put(node, Distribution.withArchive(new ProcessBuilder(
-                            DemoRun.holdfast("node", "run", folder.node(node).root().toString())))
+            supervisors.put(node, new ProcessBuilder(DemoRun.holdfast("node", "run", folder.node(node).root().toString()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(data.resolve(node + ".out").toFile()))
                     .start());

@@ -60,6 +60,8 @@ class PackageIT {
                 .doesNotContain("holdfast-lab-", "holdfast-simulator");
         assertThat(in("sh", "-c", "holdfast demo --profile fast; test $? = 2")).contains("apt install ./holdfast-lab.deb");
 
+        assertThat(in("sh", "-c", "HOLDFAST_JAVA_OPTS=-Xlog:class+load holdfast --version | grep ' dev.holdfast.cli.Holdfast '"))
+                .contains("source: shared objects file");
         in("holdfast", "up", "--data", DATA, "--profile", "fast", "--timeout", "4m");
         assertThat(in("holdfast", "status", "--data", DATA)).contains("3 of 3 voters live").doesNotContain("restart is due");
         // Runtime and libraries are replaced under the nodes, which then start a guest.

@@ -36,7 +36,7 @@ class LauncherTest {
         Files.createDirectories(home.resolve("infra"));
         Files.writeString(home.resolve("pom.xml"), "<project/>");
         bin = Files.createDirectories(root.resolve("bin"));
-        for (String tool : List.of("sh", "sed", "head", "find", "dirname", "readlink", "mkdir", "rm", "mv", "flock", "true")) {
+        for (String tool : List.of("sh", "sed", "head", "find", "dirname", "readlink", "mkdir", "rm", "mv", "cp", "flock", "true")) {
             Path found = Path.of("/usr/bin", tool);
             Files.createSymbolicLink(bin.resolve(tool), Files.exists(found) ? found : Path.of("/bin", tool));
         }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Real processes of a cluster under test: links and nodes, all of them killed at the end. */
@@ -33,7 +32,7 @@ public final class Processes implements AutoCloseable {
     /** Starts a node without services and returns at once. */
     public Process startBroker(String name) throws IOException {
         List<String> command = new ArrayList<>(
-                new NodeCommandLine(JavaProgram.ofThisProcess(), folder.node(name), Optional.empty()).prepare());
+                new NodeCommandLine(JavaProgram.ofThisProcess(), folder.node(name)).prepare());
         command.set(command.indexOf(NodeMain.class.getName()), BrokerOnlyMain.class.getName());
         Files.deleteIfExists(output(name));
         return start(command, output(name));

@@ -13,7 +13,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         description = "Run the benchmarks of docs/benchmarks.md.",
         subcommands = {FailoverCommand.class, ReplicationCommand.class, ReplaySpeedCommand.class,
-            SoakCommand.class, BackupBenchCommand.class, DecideCommand.class, PausesCommand.class},
+            SoakCommand.class, BackupBenchCommand.class, DecideCommand.class, PausesCommand.class,
+            StartCommand.class},
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 3 --profile fast   measure failover time",

@@ -5,6 +5,7 @@ import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
+import dev.holdfast.host.process.ClassArchive;
 import dev.holdfast.host.process.JavaProgram;
 import dev.holdfast.host.process.SmallJvm;
 import dev.holdfast.node.NodeMain;
@@ -14,17 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * How a node process is started.
  *
  * @param program  Java and class path
  * @param folder   the node's folder, made by init
- * @param aotCache JDK ahead-of-time cache made for exactly this Java and class path; empty to do without. A cache that
- *                 does not fit is ignored by the JVM, so a stale one costs time and nothing else
  */
-public record NodeCommandLine(JavaProgram program, NodeFolder folder, Optional<Path> aotCache) {
+public record NodeCommandLine(JavaProgram program, NodeFolder folder) {
     /** Largest heap: broker about 100 MB, Streams and clients as much again. */
     private static final String HEAP = "-Xmx256m";
 
@@ -74,8 +72,8 @@ public record NodeCommandLine(JavaProgram program, NodeFolder folder, Optional<P
         if (!services.isEmpty()) {
             arguments.add("-D" + NodeMain.PROCESS + "=" + String.join("-", services));
         }
-        aotCache.ifPresent(cache -> arguments.add("-XX:AOTCache=" + cache));
-        arguments.addAll(List.of("-cp", program.classPath(), NodeMain.class.getName(), folder.nodeYaml().toString()));
+        arguments.addAll(ClassArchive.optionsFor(program.classPath()));
+        arguments.addAll(List.of(NodeMain.class.getName(), folder.nodeYaml().toString()));
         arguments.addAll(services);
         return List.copyOf(arguments);
     }

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts a node's supervisor, which starts everything else of the node. */
@@ -54,7 +53,7 @@ final class SupervisorLaunch {
      * @param services their names; none means all
      */
     List<String> command(NodeFolder folder, List<String> services) throws IOException {
-        List<String> node = new ArrayList<>(new NodeCommandLine(program, folder, Optional.empty()).prepare(services));
+        List<String> node = new ArrayList<>(new NodeCommandLine(program, folder).prepare(services));
         node.addAll(node.indexOf("-cp"), Stream.concat(ofEnvironment(), nodeOptions.stream()).toList());
         return node;
     }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -79,7 +78,7 @@ class UpdatedJavaTest {
     void theNodeStillStartsItsTools() throws Exception {
         LocalCluster.create(data, Blueprint.of(3, "default"));
         JavaProgram program = new JavaProgram(java.resolve("bin/java"), "none");
-        List<String> node = new NodeCommandLine(program, new ClusterFolder(data).node("a"), Optional.empty()).prepare();
+        List<String> node = new NodeCommandLine(program, new ClusterFolder(data).node("a")).prepare();
         List<String> command = new ArrayList<>(node.subList(0, node.indexOf("-cp")));
         command.addAll(List.of("-cp", classes(), StartsProcess.class.getName()));
 
