@@ -195,8 +195,9 @@ class BackupIT {
         assertThat(live(GUEST).resolve(LETTER)).hasBinaryContent(letter);
         assertThat(traces.volume(owner, GUEST).resolve("aside/before-restore").resolve(LETTER))
                 .hasContent("encrypted by somebody");
-        assertThat(cluster.events(ReplacementOrdered.class)).singleElement().matches(order -> order.node()
-                .equals(owner));
+        assertThat(cluster.events(ReplacementOrdered.class))
+                .singleElement()
+                .matches(order -> order.node().equals(owner));
         assertThat(cluster.holdfast("events").text()).contains("has its volume on " + owner + " replaced by backup");
         cluster.awaitReplicated();
         assertThat(cluster.holdfast("replicas").text()).contains("before-restore");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** 'security enable' on an open cluster of three machines, whose guest has data that no copy holds. */
-@Tag("release")
+@Tag("long")
 @NeedsMachines
 class ClosingMachinesIT {
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * are left out here, as their versions are in their names.
  */
 @ParameterizedClass
-@ValueSource(strings = {OldClassPathIT.FIRST_RELEASE, OldClassPathIT.FIRST_RELEASE + " backup cluster console lab view"})
+@ValueSource(
+        strings = {OldClassPathIT.FIRST_RELEASE, OldClassPathIT.FIRST_RELEASE + " backup cluster console lab view"})
 class OldClassPathIT {
 
     static final String FIRST_RELEASE =

@@ -26,7 +26,6 @@ class OlderDiskIT {
     private static final int ROWS = 500;
 
     @Test
-    @Tag("release")
     void theNewestCopyIsPromotedAndWhatTheImageHoldsIsABranch() throws Exception {
         try (TestCluster cluster = TestCluster.withDatabase("older-disk", Duration.ofSeconds(3))) {
             comesBackOlder(cluster, List.of());

@@ -177,6 +177,12 @@ class SecurityIT {
         assertThat(cluster.guest().orElseThrow().requested()).hasToString("STARTED");
     }
 
+    @Test
+    @Order(3)
+    void aKafkaUiShowsEveryRecordOfEveryTopic() throws Exception {
+        KafkaUi.showsEveryRecordOf(cluster);
+    }
+
     /** By another implementation of TLS than Java's. The SCRAM of Debian's librdkafka is refused by Kafka 4. */
     @Test
     @Order(3)

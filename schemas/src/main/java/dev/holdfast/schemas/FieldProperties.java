@@ -48,10 +48,12 @@ public record FieldProperties(TakesEffect takesEffect, Secret secret) {
 
     private static FieldProperties read(RecordComponent component) {
         Class<?> record = component.getDeclaringRecord();
-        String schema = (record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName();
+        String schema =
+                (record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName();
         String where = "field " + component.getName() + " of " + schema + ".avsc";
         for (JsonNode field : FILES.computeIfAbsent(schema, SchemaFiles::read).path("fields")) {
-            if (List.of(component.getName(), component.getName() + "Ms").contains(field.path("name").asText())) {
+            if (List.of(component.getName(), component.getName() + "Ms")
+                    .contains(field.path("name").asText())) {
                 return new FieldProperties(
                         value(field, "takesEffect", TakesEffect.values(), where),
                         value(field, "secret", Secret.values(), where));

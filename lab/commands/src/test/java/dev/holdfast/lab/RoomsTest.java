@@ -25,7 +25,8 @@ class RoomsTest {
     private static final AllowedImports ALLOWED = AllowedImports.parse(read(ROOT.resolve("infra/lint/imports.txt")));
 
     /** An import, or a class of ours that is named in full outside texts and comments. */
-    private static final String USE = "(?m)^(?:import (?:static )?|[^\"*/\\n]*?(?=dev\\.holdfast\\.[\\w.]+\\.[A-Z]))([\\w.]+)";
+    private static final String USE =
+            "(?m)^(?:import (?:static )?|[^\"*/\\n]*?(?=dev\\.holdfast\\.[\\w.]+\\.[A-Z]))([\\w.]+)";
 
     @ParameterizedTest
     @MethodSource("product")

@@ -19,7 +19,8 @@ import java.util.Optional;
  * @param subjects what it is about: {@code cluster}, {@code node/a}, {@code guest/db}
  * @param text with passwords masked
  */
-public record Alert(String id, String cluster, String node, Kind kind, String headline, List<String> subjects, String text) {
+public record Alert(
+        String id, String cluster, String node, Kind kind, String headline, List<String> subjects, String text) {
 
     private static final int MOST_CHARACTERS = 16_000;
     private static final int LONGEST_HEADER = 200;

@@ -45,7 +45,8 @@ final class ReceiversYaml {
      * @throws UnusableReceivers with the first mistake
      */
     static Receivers parse(String text, Path folder) {
-        String withoutTabs = INDENTATION.matcher(text).replaceAll(found -> found.group().replace("\t", "    "));
+        String withoutTabs =
+                INDENTATION.matcher(text).replaceAll(found -> found.group().replace("\t", "    "));
         Problems problems =
                 new Problems("").withoutValues().throwing(problem -> new UnusableReceivers(problem.atLine()));
         return new ReceiversYaml(folder)
@@ -56,8 +57,8 @@ final class ReceiversYaml {
 
     private Receivers receivers(YamlSection top) {
         Optional<Mail> email = top.section("email")
-                .map(mail -> mail(
-                        mail.only("host", "port", "security", "caFile", "user", "password", "passwordFile", "from", "to")));
+                .map(mail -> mail(mail.only(
+                        "host", "port", "security", "caFile", "user", "password", "passwordFile", "from", "to")));
         Optional<Endpoint> webhook = endpoint(top, "webhook");
         if (email.isEmpty() && webhook.isEmpty()) {
             throw new UnusableReceivers("it names no receiver. Add email or webhook");
@@ -75,7 +76,8 @@ final class ReceiversYaml {
                 .orElseThrow(() -> refusal(mail, "host", "is missing. Add the name of the mail server"));
         if (!HOST.matcher(host).matches()) {
             throw refusal(
-                    mail, "host",
+                    mail,
+                    "host",
                     host.replaceAll("(?s).*@", "...@"),
                     "must be only a name or an address. Use port for the port");
         }

@@ -21,7 +21,8 @@ final class Trust {
      */
     static SSLSocketFactory only(Path caFile) {
         try (InputStream in = Files.newInputStream(caFile)) {
-            return TrustedCertificates.only(CertificateFactory.getInstance("X.509").generateCertificates(in))
+            return TrustedCertificates.only(
+                            CertificateFactory.getInstance("X.509").generateCertificates(in))
                     .getSocketFactory();
         } catch (IOException | GeneralSecurityException unusable) {
             throw new UnusableReceivers("caFile = '" + caFile + "' must be a readable file of certificates (PEM)");

@@ -18,15 +18,19 @@ class QuorumObservationTest {
 
     @Test
     void thereIsAQuorumWhileTheJournalGrows() {
-        assertThat(QuorumObservation.of(true, ON, () -> Duration.ZERO).hasQuorum()).isTrue();
-        assertThat(QuorumObservation.of(true, ON, () -> Duration.ofSeconds(15)).hasQuorum()).isTrue();
-        assertThat(QuorumObservation.of(true, ON, () -> Duration.ofSeconds(16)).hasQuorum()).isFalse();
+        assertThat(QuorumObservation.of(true, ON, () -> Duration.ZERO).hasQuorum())
+                .isTrue();
+        assertThat(QuorumObservation.of(true, ON, () -> Duration.ofSeconds(15)).hasQuorum())
+                .isTrue();
+        assertThat(QuorumObservation.of(true, ON, () -> Duration.ofSeconds(16)).hasQuorum())
+                .isFalse();
     }
 
     @Test
     void noBrokerIsAskedWithoutAlertsOrWithoutALease() {
         assertThat(QuorumObservation.of(false, ON, NOT_ASKED).hasQuorum()).isFalse();
-        assertThat(QuorumObservation.of(true, Optional.empty(), NOT_ASKED).hasQuorum()).isFalse();
+        assertThat(QuorumObservation.of(true, Optional.empty(), NOT_ASKED).hasQuorum())
+                .isFalse();
         assertThat(QuorumObservation.of(true, Optional.of(AlertSwitch.OFF), NOT_ASKED).alerts)
                 .contains(AlertSwitch.OFF);
     }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a voter sends by itself, across restarts of its process. */
 class QuorumWatchTest {
 
-    private static final QuorumObservation WELL = new QuorumObservation(true, true, Optional.of(new AlertSwitch(true, Instant.EPOCH)));
+    private static final QuorumObservation WELL =
+            new QuorumObservation(true, true, Optional.of(new AlertSwitch(true, Instant.EPOCH)));
 
     @TempDir
     private Path folder;

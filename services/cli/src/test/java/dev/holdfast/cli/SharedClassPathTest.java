@@ -64,7 +64,10 @@ class SharedClassPathTest {
         try (Console console = Console.ofSites(sites, options);
                 HttpClient browser = HttpClient.newHttpClient()) {
             URI address = console.address();
-            String cookie = get(browser, address, "none=yet").headers().allValues("Set-Cookie").getFirst();
+            String cookie = get(browser, address, "none=yet")
+                    .headers()
+                    .allValues("Set-Cookie")
+                    .getFirst();
 
             for (String path : List.of("/", "/metrics", "/subjects", "/access", "/installed", "/restart-due")) {
                 assertThat(get(browser, address.resolve(path), cookie).statusCode())
@@ -75,6 +78,7 @@ class SharedClassPathTest {
     }
 
     private static HttpResponse<Void> get(HttpClient browser, URI address, String cookie) throws Exception {
-        return browser.send(HttpRequest.newBuilder(address).header("Cookie", cookie).build(), BodyHandlers.discarding());
+        return browser.send(
+                HttpRequest.newBuilder(address).header("Cookie", cookie).build(), BodyHandlers.discarding());
     }
 }

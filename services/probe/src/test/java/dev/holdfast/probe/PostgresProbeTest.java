@@ -35,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class PostgresProbeTest {
 
-    private static final ProbeTiming PATIENT =
-            ProbeTiming.DEFAULT.with(ProbeTiming::timeout, Duration.ofMinutes(1));
+    private static final ProbeTiming PATIENT = ProbeTiming.DEFAULT.with(ProbeTiming::timeout, Duration.ofMinutes(1));
 
     @TempDir
     private Path folder;
@@ -123,13 +122,15 @@ class PostgresProbeTest {
     }
 
     private Probe probe(String database, String user, String password, String query) {
-        return ProbeTest.probe(ProbeSpec.Sql.builder()
-                .set(ProbeSpec.Sql::url, url(database))
-                .set(ProbeSpec.Sql::user, user)
-                .set(ProbeSpec.Sql::password, password)
-                .set(ProbeSpec.Sql::query, query)
-                .set(ProbeSpec.Sql::timing, PATIENT)
-                .build(), port);
+        return ProbeTest.probe(
+                ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, url(database))
+                        .set(ProbeSpec.Sql::user, user)
+                        .set(ProbeSpec.Sql::password, password)
+                        .set(ProbeSpec.Sql::query, query)
+                        .set(ProbeSpec.Sql::timing, PATIENT)
+                        .build(),
+                port);
     }
 
     private String url(String database) {

@@ -58,8 +58,11 @@ class ProbeReportsTest extends WorkerFixture {
 
     @Override
     GuestSpec spec(VolumeKind volume) {
-        return super.spec(volume).with(GuestSpec::probe, ProbeSpec.Command.builder()
-                .set(ProbeSpec.Command::command, List.of("sh", "-c", probe))
-                .build());
+        return super.spec(volume)
+                .with(
+                        GuestSpec::probe,
+                        ProbeSpec.Command.builder()
+                                .set(ProbeSpec.Command::command, List.of("sh", "-c", probe))
+                                .build());
     }
 }

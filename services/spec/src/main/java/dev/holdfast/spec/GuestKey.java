@@ -32,7 +32,8 @@ public record GuestKey(String path, Field field) {
             String path = field.pathIn(section);
             if (field.form().records().isEmpty()) {
                 keys.add(new GuestKey(path, field));
-            } else if (field.component().getType().isInterface() && field.component().getType().isSealed()) {
+            } else if (field.component().getType().isInterface()
+                    && field.component().getType().isSealed()) {
                 keys.add(new GuestKey(path + "." + RecordYaml.KIND, field));
             }
             field.form().records().forEach(inner -> collect(inner, path, keys));

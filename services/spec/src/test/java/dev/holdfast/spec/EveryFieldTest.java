@@ -59,9 +59,25 @@ class EveryFieldTest {
             .map(text -> ((GuestSpecReading.Accepted) GuestSpecFile.parse("sample", text)).spec())
             .toList();
     private static final List<Object> VALUES = List.of(
-            "x", "/x", "10.77.0.51", "52:54:00:3a:91:07", "jdbc:hsqldb:b", true, false, 2, 20, 300, 3_000, 2L << 30,
-            Duration.ofSeconds(2), Duration.ofMinutes(20), Duration.ofHours(2), Duration.ofDays(2),
-            List.of("a", "b"), Map.of("A", "b"), Map.of("81", 80));
+            "x",
+            "/x",
+            "10.77.0.51",
+            "52:54:00:3a:91:07",
+            "jdbc:hsqldb:b",
+            true,
+            false,
+            2,
+            20,
+            300,
+            3_000,
+            2L << 30,
+            Duration.ofSeconds(2),
+            Duration.ofMinutes(20),
+            Duration.ofHours(2),
+            Duration.ofDays(2),
+            List.of("a", "b"),
+            Map.of("A", "b"),
+            Map.of("81", 80));
 
     static Stream<Named<GuestKey>> keys() {
         return GuestKey.all().stream()
@@ -85,7 +101,8 @@ class EveryFieldTest {
         assertThat(changed).as("give a valid example in the field's doc").isNotEmpty();
         assertThat(changed).allSatisfy(spec -> {
             GuestSpecChange change = new GuestSpecChange("id", "who", "why", Instant.EPOCH, spec);
-            assertThat(CODECS.of(TopicCatalogue.GUEST_SPECS).carriesAllOf(change)).isTrue();
+            assertThat(CODECS.of(TopicCatalogue.GUEST_SPECS).carriesAllOf(change))
+                    .isTrue();
             // Beside a hook, the file has one timeout: that of the hook.
             if (spec.replication().hook() == null || spec.replication().hookTimeout() == null) {
                 assertThat(reread(spec)).isEqualTo(new GuestSpecReading.Accepted(spec));
@@ -130,16 +147,22 @@ class EveryFieldTest {
 
     /** The usual values of its type, and the words of its doc. */
     private static Stream<?> valuesFor(Field field) {
-        Class<?> type = MethodType.methodType(field.component().getType()).wrap().returnType();
+        Class<?> type =
+                MethodType.methodType(field.component().getType()).wrap().returnType();
         if (type.isEnum()) {
             return Stream.of(type.getEnumConstants());
         }
-        Stream<String> words = Stream.of(GuestFileReference.inSchema(field).doc().split("[.,;:]?( |$)"));
+        Stream<String> words =
+                Stream.of(GuestFileReference.inSchema(field).doc().split("[.,;:]?( |$)"));
         String entries = field.component().getGenericType().getTypeName();
-        return Stream.concat(VALUES.stream(), words.flatMap(word -> Stream.of(word, word.matches("\\d{1,9}") ? (Object) Integer.valueOf(word) : List.of(word))))
+        return Stream.concat(
+                        VALUES.stream(),
+                        words.flatMap(word -> Stream.of(
+                                word, word.matches("\\d{1,9}") ? (Object) Integer.valueOf(word) : List.of(word))))
                 .filter(type::isInstance)
                 .filter(value -> !(value instanceof Map<?, ?> map)
-                        || entries.endsWith(map.values().iterator().next().getClass().getName() + ">"));
+                        || entries.endsWith(
+                                map.values().iterator().next().getClass().getName() + ">"));
     }
 
     /** With that value wherever the field is; null if a record refuses it. */
@@ -154,7 +177,8 @@ class EveryFieldTest {
             } else if (now instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Record first) {
                 now = List.of(Objects.requireNonNullElse(withValue(first, target, value), first));
             } else if (field.form().records().contains(target.component().getDeclaringRecord())) {
-                Record made = built(RecordYaml.builder(target.component().getDeclaringRecord().asSubclass(Record.class))
+                Record made = built(RecordYaml.builder(
+                                target.component().getDeclaringRecord().asSubclass(Record.class))
                         .set(target.name(), value));
                 now = made == null ? now : now instanceof List ? List.of(made) : made;
             }

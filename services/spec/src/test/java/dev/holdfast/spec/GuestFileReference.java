@@ -46,7 +46,8 @@ final class GuestFileReference {
     static String page() {
         StringBuilder page = new StringBuilder(HEAD);
         grouped(GuestKey.all(), true).forEach((section, keys) -> {
-            page.append(section.isEmpty() ? "\n## The guest\n\n" : "\n## " + section + "\n\n" + intro(section) + "\n\n");
+            page.append(
+                    section.isEmpty() ? "\n## The guest\n\n" : "\n## " + section + "\n\n" + intro(section) + "\n\n");
             page.append(COLUMNS);
             grouped(keys, false).values().forEach(same -> page.append(row(same)));
         });
@@ -56,11 +57,14 @@ final class GuestFileReference {
     /** The field of the schema that the component is bound to. */
     static Schema.Field inSchema(Field field) {
         Schema record = schemaOf(field.component().getDeclaringRecord());
-        return record.getField(field.name()) instanceof Schema.Field found ? found : record.getField(field.name() + "Ms");
+        return record.getField(field.name()) instanceof Schema.Field found
+                ? found
+                : record.getField(field.name() + "Ms");
     }
 
     private static Schema schemaOf(Class<?> record) {
-        return RECORDS.get((record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName());
+        return RECORDS.get(
+                (record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName());
     }
 
     private static void index(Schema schema) {
@@ -99,7 +103,8 @@ final class GuestFileReference {
         String meaning = kinds.isEmpty()
                 ? same.stream().map(each -> meaning(each.field())).distinct().collect(Collectors.joining(" "))
                 : kinds.stream()
-                        .map(kind -> "`" + RecordYaml.kindOf(kind) + "`: " + schemaOf(kind).getDoc())
+                        .map(kind -> "`" + RecordYaml.kindOf(kind) + "`: "
+                                + schemaOf(kind).getDoc())
                         .collect(Collectors.joining(" "));
         String effect = YamlSection.word(key.properties().takesEffect().name()).replace('_', ' ');
         return "| `%s` | %s | %s | %s | %s |\n".formatted(key.path(), type, otherwise(field), effect, meaning);
@@ -114,23 +119,29 @@ final class GuestFileReference {
         }
         Object written = value == null && field.form().name().endsWith("none") ? "none" : value;
         written = value == null ? written : field.form().writer().apply(value);
-        return written == null ? "" : "`" + (value instanceof Duration time && time.toDays() > 1 ? text(time) : written) + "`";
+        return written == null
+                ? ""
+                : "`" + (value instanceof Duration time && time.toDays() > 1 ? text(time) : written) + "`";
     }
 
     /** The schema's words, with the units and values of the file. */
     private static String meaning(Field field) {
         Schema.Field avro = inSchema(field);
-        String[] parts = avro.doc().replaceFirst(", in milliseconds, (?=[a-z]+ )", " ").split(",? in milliseconds", 2);
+        String[] parts =
+                avro.doc().replaceFirst(", in milliseconds, (?=[a-z]+ )", " ").split(",? in milliseconds", 2);
         String doc = parts.length == 1
                 ? parts[0]
-                : parts[0] + Pattern.compile("\\b\\d+\\b(?![a-z])")
-                        .matcher(parts[1].replace("Ms ", " "))
-                        .replaceAll(found -> text(Duration.ofMillis(Long.parseLong(found.group()))));
+                : parts[0]
+                        + Pattern.compile("\\b\\d+\\b(?![a-z])")
+                                .matcher(parts[1].replace("Ms ", " "))
+                                .replaceAll(found -> text(Duration.ofMillis(Long.parseLong(found.group()))));
         if (avro.schema().getType() == Schema.Type.ENUM) {
             String symbols = avro.schema().getDoc();
-            doc += " " + Pattern.compile("\\b([A-Z][A-Z0-9_]+):")
-                    .matcher(symbols.substring(symbols.indexOf(avro.schema().getEnumSymbols().getFirst() + ":")))
-                    .replaceAll(found -> "`" + YamlSection.word(found.group(1)) + "`:");
+            doc += " "
+                    + Pattern.compile("\\b([A-Z][A-Z0-9_]+):")
+                            .matcher(symbols.substring(symbols.indexOf(
+                                    avro.schema().getEnumSymbols().getFirst() + ":")))
+                            .replaceAll(found -> "`" + YamlSection.word(found.group(1)) + "`:");
         }
         Class<?> record = field.component().getDeclaringRecord();
         boolean isOfKind = record.isMemberClass() && record.getEnclosingClass().isSealed();

@@ -83,7 +83,8 @@ record StartRun(String launcher, Path data) {
     private void require(String words) throws IOException {
         Command.Result result = command(words).run();
         if (!result.succeeded()) {
-            throw new IOException("'" + words + "' failed in " + data + ": " + result.output().strip());
+            throw new IOException(
+                    "'" + words + "' failed in " + data + ": " + result.output().strip());
         }
     }
 

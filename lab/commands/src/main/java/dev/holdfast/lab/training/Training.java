@@ -21,7 +21,8 @@ public final class Training {
 
     /** The one argument is the folder of the jars. A failure fails no build: all works without an archive. */
     public static void main(String[] args) {
-        ClassArchive archive = new ClassArchive(Path.of(args[0]).toAbsolutePath().normalize());
+        ClassArchive archive =
+                new ClassArchive(Path.of(args[0]).toAbsolutePath().normalize());
         try {
             if (!Files.exists(archive.classList())) {
                 train(archive);

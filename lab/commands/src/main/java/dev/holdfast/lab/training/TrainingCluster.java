@@ -76,12 +76,19 @@ public final class TrainingCluster {
                 Path.of(System.getProperty("java.home")),
                 System.getProperty("java.class.path"),
                 GuardMain.class,
-                List.of("--name", node, "--machine", machine, "--run", folder.run().toString()));
+                List.of(
+                        "--name",
+                        node,
+                        "--machine",
+                        machine,
+                        "--run",
+                        folder.run().toString()));
         guards.add(new ProcessBuilder(guard)
                 .redirectOutput(Redirect.INHERIT)
                 .redirectError(Redirect.INHERIT)
                 .start());
-        Thread.ofPlatform().start(() -> NodeMain.main(new String[] {folder.nodeYaml().toString()}));
+        Thread.ofPlatform()
+                .start(() -> NodeMain.main(new String[] {folder.nodeYaml().toString()}));
     }
 
     private void require(String line) {
@@ -91,7 +98,8 @@ public final class TrainingCluster {
     }
 
     private int holdfast(String... words) {
-        String[] all = Stream.concat(Stream.of(words), Stream.of("--data", data.toString())).toArray(String[]::new);
+        String[] all = Stream.concat(Stream.of(words), Stream.of("--data", data.toString()))
+                .toArray(String[]::new);
         return Holdfast.commandLineFor(all).execute(all);
     }
 }

@@ -48,7 +48,9 @@ class RenamedGuestTest {
         cluster.at(30 * SECOND, () -> cluster.ask(new Switchover("db", "c")));
         cluster.at(45 * SECOND, () -> cluster.ask(new RequestStop("db")));
         cluster.at(50 * SECOND, () -> cluster.ask(new RenameGuest("db", "shop", false)));
-        cluster.at(55 * SECOND, () -> cluster.declare(Guests.named("db").with(GuestSpec::requestedState, RequestedState.STOPPED)));
+        cluster.at(
+                55 * SECOND,
+                () -> cluster.declare(Guests.named("db").with(GuestSpec::requestedState, RequestedState.STOPPED)));
         cluster.runUntil(60 * SECOND);
     }
 

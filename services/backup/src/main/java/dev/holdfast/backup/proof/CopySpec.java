@@ -139,11 +139,13 @@ final class CopySpec {
     private static ProbeSpec timed(ProbeSpec probe, ProbeTiming timing) {
         return switch (probe) {
             case ProbeSpec.Tcp _ -> ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, timing);
-            case ProbeSpec.Agent _ -> ProbeSpec.Agent.builder().set(ProbeSpec.Agent::timing, timing).build();
-            case ProbeSpec.Command command -> ProbeSpec.Command.builder()
-                    .set(ProbeSpec.Command::command, command.command())
-                    .set(ProbeSpec.Command::timing, timing)
-                    .build();
+            case ProbeSpec.Agent _ ->
+                ProbeSpec.Agent.builder().set(ProbeSpec.Agent::timing, timing).build();
+            case ProbeSpec.Command command ->
+                ProbeSpec.Command.builder()
+                        .set(ProbeSpec.Command::command, command.command())
+                        .set(ProbeSpec.Command::timing, timing)
+                        .build();
             case ProbeSpec.Http http -> http.with(ProbeSpec.Http::timing, timing);
             case ProbeSpec.Sql sql -> sql.with(ProbeSpec.Sql::timing, timing);
         };

@@ -60,7 +60,7 @@ final class FolderStore implements TargetStore {
         try {
             for (String type : List.of("data", "index", "keys", "locks", "snapshots")) {
                 FileTree.createPrivate(folder.resolve(repository));
-            FileTree.createPrivate(folder.resolve(repository).resolve(type));
+                FileTree.createPrivate(folder.resolve(repository).resolve(type));
             }
         } catch (IOException unwritable) {
             throw unusable(unwritable);

@@ -89,7 +89,9 @@ final class Launcher {
             SearchPath.here().find("nice").ifPresent(nice -> command.addAll(List.of(nice.toString(), "-n", "10")));
             // The lowest level of the normal class: in the idle class a busy guest could keep a backup from ever
             // ending.
-            SearchPath.here().find("ionice").ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));
+            SearchPath.here()
+                    .find("ionice")
+                    .ifPresent(ionice -> command.addAll(List.of(ionice.toString(), "-t", "-c", "2", "-n", "7")));
         }
         command.add(program.toString());
         if (target.certificate() != null) {
@@ -145,7 +147,8 @@ final class Launcher {
     }
 
     private static Path program(RunOptions options) throws BackupException {
-        return SearchPath.here().find(options.program())
+        return SearchPath.here()
+                .find(options.program())
                 .orElseThrow(() -> new BackupException(
                         Kind.NOT_SET_UP,
                         "restic is not installed on this machine. Install 0.14 or newer: apt-get install restic"));

@@ -50,7 +50,8 @@ public final class ThinningRule {
         List<Arrival> sorted = arrivals.stream()
                 .sorted(Comparator.comparing(Arrival::at).thenComparing(Arrival::id))
                 .toList();
-        sorted.forEach(each -> fates.put(each.id(), verdict(each) == null ? RetentionDecision.UNKNOWN : RetentionDecision.REMOVE));
+        sorted.forEach(each ->
+                fates.put(each.id(), verdict(each) == null ? RetentionDecision.UNKNOWN : RetentionDecision.REMOVE));
         backups = sorted.stream().filter(each -> verdict(each) != null).toList();
         keepFrom = newest(backups, each -> !isRecent(each, now))
                 .map(each -> each.at().plus(AGEING))
@@ -62,7 +63,9 @@ public final class ThinningRule {
     public static Map<String, RetentionDecision> fates(List<Arrival> arrivals, Known known, Instant now) {
         Map<String, RetentionDecision> fates = new ThinningRule(arrivals, known, now).decide();
         List<Arrival> byLog = arrivals.stream().map(each -> byLog(each, known)).toList();
-        new ThinningRule(byLog, known, now).decide().forEach((id, fate) -> fates.replace(id, RetentionDecision.REMOVE, fate));
+        new ThinningRule(byLog, known, now)
+                .decide()
+                .forEach((id, fate) -> fates.replace(id, RetentionDecision.REMOVE, fate));
         return fates;
     }
 

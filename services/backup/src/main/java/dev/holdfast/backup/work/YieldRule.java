@@ -30,7 +30,8 @@ public final class YieldRule {
      *
      * @param margin what is left of the lease. Below half of it, heartbeats have waited for seconds, and there is still time to help
      */
-    public Optional<String> reason(Collection<GuestState> guests, boolean stopping, LeaseMargin margin, Duration lease) {
+    public Optional<String> reason(
+            Collection<GuestState> guests, boolean stopping, LeaseMargin margin, Duration lease) {
         if (stopping) {
             return Optional.of("node " + node + " is stopping");
         }

@@ -69,12 +69,14 @@ class PostgresProofTest {
 
     @Test
     void itAnswersAQueryWithAPasswordFromAFile() throws Exception {
-        Proof proof = node.prove(example.with(GuestSpec::probe, ProbeSpec.Sql.builder()
-                .set(ProbeSpec.Sql::url, "jdbc:postgresql://${address}:${port}/postgres")
-                .set(ProbeSpec.Sql::user, "postgres")
-                .set(ProbeSpec.Sql::password, "secret-file:" + node.cluster.resolve("password"))
-                .set(ProbeSpec.Sql::query, "SELECT count(*) FROM pg_class")
-                .build()));
+        Proof proof = node.prove(example.with(
+                GuestSpec::probe,
+                ProbeSpec.Sql.builder()
+                        .set(ProbeSpec.Sql::url, "jdbc:postgresql://${address}:${port}/postgres")
+                        .set(ProbeSpec.Sql::user, "postgres")
+                        .set(ProbeSpec.Sql::password, "secret-file:" + node.cluster.resolve("password"))
+                        .set(ProbeSpec.Sql::query, "SELECT count(*) FROM pg_class")
+                        .build()));
 
         assertThat(proof.verdict()).as(proof.detail()).isEqualTo(Verdict.PROVEN);
     }

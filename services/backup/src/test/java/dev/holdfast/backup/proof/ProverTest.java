@@ -144,7 +144,8 @@ class ProverTest {
         Path key = Files.writeString(node.cluster.resolve("key"), "the node's own");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         GuestSpec inEnvironment = ProofNode.script("true", "environment: {KEY: 'secret-file:%s'}".formatted(key));
-        GuestSpec inProbe = SHOP.with(GuestSpec::probe, 
+        GuestSpec inProbe = SHOP.with(
+                GuestSpec::probe,
                 ProbeSpec.Sql.builder()
                         .set(ProbeSpec.Sql::url, "jdbc:hsqldb:mem:x")
                         .set(ProbeSpec.Sql::user, "a")
@@ -195,8 +196,9 @@ class ProverTest {
     void aCopyGetsTheLongerStartLimitOfTheBackupAndOfTheGuestNow() throws Exception {
         Duration hour = Duration.ofHours(1);
         ProbeTiming usual = SHOP.probe().timing();
-        GuestSpec slow = SHOP.with(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT
-                .with(ProbeSpec.Tcp::timing, usual.with(ProbeTiming::startWithin, hour)));
+        GuestSpec slow = SHOP.with(
+                GuestSpec::probe,
+                ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, usual.with(ProbeTiming::startWithin, hour)));
 
         assertThat(List.of(
                         new CopySpec(SHOP, slow, node, node.settings), new CopySpec(slow, SHOP, node, node.settings)))

@@ -106,7 +106,13 @@ class ThinningRuleTest {
         add("2025-12-06T02:00:00Z", FAILED);
 
         assertThat(fates(NOTHING, NOW).values())
-                .containsExactly(RetentionDecision.REMOVE, RetentionDecision.NEWEST_PROVEN, RetentionDecision.REMOVE, RetentionDecision.NEWEST, RetentionDecision.REMOVE, RetentionDecision.NEWEST);
+                .containsExactly(
+                        RetentionDecision.REMOVE,
+                        RetentionDecision.NEWEST_PROVEN,
+                        RetentionDecision.REMOVE,
+                        RetentionDecision.NEWEST,
+                        RetentionDecision.REMOVE,
+                        RetentionDecision.NEWEST);
     }
 
     @Test
@@ -132,7 +138,12 @@ class ThinningRuleTest {
         add("2026-06-01T00:01:00Z", NOT_PROVEN);
 
         assertThat(fates(NOTHING, NOW).values())
-                .containsExactly(RetentionDecision.REMOVE, RetentionDecision.RECENT, RetentionDecision.RECENT, RetentionDecision.RECENT, RetentionDecision.NEWEST);
+                .containsExactly(
+                        RetentionDecision.REMOVE,
+                        RetentionDecision.RECENT,
+                        RetentionDecision.RECENT,
+                        RetentionDecision.RECENT,
+                        RetentionDecision.NEWEST);
     }
 
     @Test
@@ -238,7 +249,8 @@ class ThinningRuleTest {
 
     private List<String> kept(BackupKeep keep, Instant now) {
         return fates(keep, now).entrySet().stream()
-                .filter(each -> each.getValue() != RetentionDecision.REMOVE && each.getValue() != RetentionDecision.UNKNOWN)
+                .filter(each ->
+                        each.getValue() != RetentionDecision.REMOVE && each.getValue() != RetentionDecision.UNKNOWN)
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -46,12 +46,11 @@ class ThinningTest {
             .set(BackupKeep::weekly, Duration.ZERO)
             .set(BackupKeep::monthly, Duration.ZERO)
             .build();
-    private static final BackupKeep THIRTY_YEARS_OF_DAYS =
-            BackupKeep.builder()
-                    .set(BackupKeep::daily, Duration.ofDays(30 * 365))
-                    .set(BackupKeep::weekly, Duration.ZERO)
-                    .set(BackupKeep::monthly, Duration.ZERO)
-                    .build();
+    private static final BackupKeep THIRTY_YEARS_OF_DAYS = BackupKeep.builder()
+            .set(BackupKeep::daily, Duration.ofDays(30 * 365))
+            .set(BackupKeep::weekly, Duration.ZERO)
+            .set(BackupKeep::monthly, Duration.ZERO)
+            .build();
     private static final int DATA_BYTES = 300_000;
 
     private final TestTarget target = TestTarget.create();

@@ -33,7 +33,8 @@ class SpareMemoryTest {
         List<GuestState> guests = List.of(
                 TestGuests.runningOn("a", 1, TestGuests.spec("db", "memory: 2GiB")),
                 TestGuests.guest(TestGuests.spec("new", "memory: 1GiB"), new GuestPhase.Idle(), null),
-                TestGuests.guest(large.with(GuestSpec::requestedState, RequestedState.STOPPED), new GuestPhase.Idle(), null),
+                TestGuests.guest(
+                        large.with(GuestSpec::requestedState, RequestedState.STOPPED), new GuestPhase.Idle(), null),
                 TestGuests.runningOn("a", 2, TestGuests.spec("far", "memory: 8GiB\nreplication: {targets: [a, c]}")));
 
         assertThat(SpareMemory.reserved("b", guests)).isEqualTo(3 * GIB);

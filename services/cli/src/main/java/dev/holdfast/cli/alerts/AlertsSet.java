@@ -42,12 +42,12 @@ final class AlertsSet extends AlertsVerb {
         return operate(change, context -> {
             Operator.Answer answer = new AlertRequests(context).enable(settle).orRefused();
             screen().result(
-                    "Alerts are on. Check them with: ./holdfast alerts test",
-                    Fields.of("id", answer.id())
-                            .and("accepted", true)
-                            .and("answer", answer.text())
-                            .and("installed", installation.here())
-                            .and("elsewhere", installation.elsewhere()));
+                            "Alerts are on. Check them with: ./holdfast alerts test",
+                            Fields.of("id", answer.id())
+                                    .and("accepted", true)
+                                    .and("answer", answer.text())
+                                    .and("installed", installation.here())
+                                    .and("elsewhere", installation.elsewhere()));
             return ExitCode.OK;
         });
     }

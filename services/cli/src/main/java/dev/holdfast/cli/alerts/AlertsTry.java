@@ -25,12 +25,15 @@ final class AlertsTry extends AlertsVerb {
         if (only != null) {
             knownNode(only);
         }
-        return operate(change, context -> new AlertRequests(context).test(only, this::show) ? ExitCode.OK : ExitCode.FAILED);
+        return operate(
+                change, context -> new AlertRequests(context).test(only, this::show) ? ExitCode.OK : ExitCode.FAILED);
     }
 
     private void show(AlertRequests.TestResult result) {
         screen().result(
-                result.node() + ": " + (result.sent() ? "ok: " : "FAILED: ") + result.detail(),
-                Fields.of("node", result.node()).and("sent", result.sent()).and("detail", result.detail()));
+                        result.node() + ": " + (result.sent() ? "ok: " : "FAILED: ") + result.detail(),
+                        Fields.of("node", result.node())
+                                .and("sent", result.sent())
+                                .and("detail", result.detail()));
     }
 }

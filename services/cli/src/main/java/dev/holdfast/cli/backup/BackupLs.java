@@ -83,17 +83,22 @@ final class BackupLs extends BackupReading {
                                 new Listing<String>(name -> Fields.of("guest", name)).column("GUEST", name -> name),
                                 BackupFinder.attempt(() -> BackupFinder.guestsAt(at)));
             } else if (backups) {
-                listBackups(BackupFinder.attempt(() -> BackupFinder.archive(at, finder().repository(guest)).list()));
+                listBackups(BackupFinder.attempt(() ->
+                        BackupFinder.archive(at, finder().repository(guest)).list()));
             } else {
-                screen().list(NAMES, BackupFinder.attempt(() -> files.list(finder().choose(at, guest, wish()), wanted, recursive)));
+                screen().list(
+                                NAMES,
+                                BackupFinder.attempt(
+                                        () -> files.list(finder().choose(at, guest, wish()), wanted, recursive)));
             }
         }
         return ExitCode.OK;
     }
 
     private void listBackups(List<Archive.Listed> listed) {
-        Set<String> onLog =
-                finder().known(guest).orElse(List.of()).stream().map(Choice.Known::id).collect(Collectors.toSet());
+        Set<String> onLog = finder().known(guest).orElse(List.of()).stream()
+                .map(Choice.Known::id)
+                .collect(Collectors.toSet());
         if (!listed.stream().map(Archive.Listed::id).allMatch(onLog::contains)) {
             screen().progress(
                             "warning: only a log vouches for a backup. Whoever had a node's files could add one, with any time.");

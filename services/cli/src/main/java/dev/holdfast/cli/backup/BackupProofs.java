@@ -69,8 +69,7 @@ final class BackupProofs extends Verb {
         }
         ProofReport report;
         try (ClusterAccess access = access()) {
-            ClusterState state =
-                    new StateReader(access).stateOrEmpty();
+            ClusterState state = new StateReader(access).stateOrEmpty();
             screen().progress("Reading the log...");
             report = ProofReport.of(
                     config().name(), BackupLedger.read(access, filter), state, Secrets.NONE, Instant.now());

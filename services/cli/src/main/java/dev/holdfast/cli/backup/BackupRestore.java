@@ -94,7 +94,9 @@ final class BackupRestore extends BackupReading {
     @Override
     public Integer call() {
         requireOneWay();
-        return to == null ? operate(change, context -> BackupFinder.attempt(() -> intoCluster(context))) : BackupFinder.attempt(this::intoFolder);
+        return to == null
+                ? operate(change, context -> BackupFinder.attempt(() -> intoCluster(context)))
+                : BackupFinder.attempt(this::intoFolder);
     }
 
     private void requireOneWay() {
@@ -133,7 +135,9 @@ final class BackupRestore extends BackupReading {
         folder.requireUsable();
         try (BackupTargetAccess at = openToRead(guest)) {
             if (guest != null) {
-                results().restored(folder.run(finder().choose(at, guest, wish()), BackupFiles.fetcher(progress()), check));
+                results()
+                        .restored(
+                                folder.run(finder().choose(at, guest, wish()), BackupFiles.fetcher(progress()), check));
                 return ExitCode.OK;
             }
             List<String> guests = BackupFinder.guestsAt(at);

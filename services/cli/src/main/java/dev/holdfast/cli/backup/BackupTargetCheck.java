@@ -41,8 +41,7 @@ final class BackupTargetCheck extends Verb {
         }
         try (BackupTargetAccess access =
                 from != null ? BackupTargetAccess.ofFile(from) : BackupTargetAccess.installed(data(), name)) {
-            BackupTargetReport report =
-                    new BackupTargetSetup(progress()).check(access);
+            BackupTargetReport report = new BackupTargetSetup(progress()).check(access);
             List<String> others =
                     from != null ? List.of() : BackupTargetNodes.in(data()).without(access.target());
             String warning = others.isEmpty()

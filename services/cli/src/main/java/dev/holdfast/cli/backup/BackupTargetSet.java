@@ -43,13 +43,15 @@ final class BackupTargetSet extends Verb {
     @Override
     public Integer call() {
         Target target = BackupTargetSetup.read(file, name);
-        BackupTargetSetup.Installed done = new BackupTargetSetup(progress()).install(target, config(), nodesHere(), force);
+        BackupTargetSetup.Installed done =
+                new BackupTargetSetup(progress()).install(target, config(), nodesHere(), force);
         screen().result(
-                done.report().text(Instant.now()) + "\n" + installation(target, done.nodes(), done.elsewhere()),
-                done.report().fields()
-                        .and("created", done.created())
-                        .and("installed", done.nodes().names())
-                        .and("elsewhere", done.elsewhere()));
+                        done.report().text(Instant.now()) + "\n" + installation(target, done.nodes(), done.elsewhere()),
+                        done.report()
+                                .fields()
+                                .and("created", done.created())
+                                .and("installed", done.nodes().names())
+                                .and("elsewhere", done.elsewhere()));
         return ExitCode.OK;
     }
 

@@ -84,7 +84,8 @@ final class BackupThin extends Verb {
 
     @Override
     public Integer call() throws InterruptedException {
-        TargetFolder.ThinOptions options = new TargetFolder.ThinOptions(target, state, check, acceptShorter, removeUnknown, patience);
+        TargetFolder.ThinOptions options =
+                new TargetFolder.ThinOptions(target, state, check, acceptShorter, removeUnknown, patience);
         List<Thinned> results = new TargetFolder(folder, progress()).thin(options, known, this::access);
         new ThinnedText(screen()).print(results);
         boolean troubled =

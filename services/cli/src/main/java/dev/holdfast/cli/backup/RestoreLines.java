@@ -16,7 +16,9 @@ record RestoreLines(Screen screen) implements DisasterRestores.Results {
 
     @Override
     public void exists(String guest) {
-        screen.result(guest + " exists, and is left as it is.", Fields.of("guest", guest).and("result", "exists"));
+        screen.result(
+                guest + " exists, and is left as it is.",
+                Fields.of("guest", guest).and("result", "exists"));
     }
 
     @Override

@@ -47,9 +47,11 @@ public final class FenceSecret extends Verb {
                 .store(name, () -> Terminal.isPresent() ? typed(System.console()) : piped(System.in));
         String rest = " Run the same command on " + String.join(", ", stored.elsewhere()) + ".";
         screen().result(
-                "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."
-                        + (stored.elsewhere().isEmpty() ? "" : rest),
-                Fields.of("secret", name).and("installed", stored.here()).and("elsewhere", stored.elsewhere()));
+                        "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."
+                                + (stored.elsewhere().isEmpty() ? "" : rest),
+                        Fields.of("secret", name)
+                                .and("installed", stored.here())
+                                .and("elsewhere", stored.elsewhere()));
         return ExitCode.OK;
     }
 

@@ -51,11 +51,11 @@ public final class FenceSet extends Verb {
         List<String> lines = new ArrayList<>(accepted.changes());
         lines.addAll(List.of(PowerWords.sentence(accepted.settings()), accepted.answer()));
         screen().result(
-                String.join("\n", lines),
-                Fields.of("accepted", true)
-                        .and("check", check)
-                        .and("answer", accepted.answer())
-                        .and("changes", accepted.changes()));
+                        String.join("\n", lines),
+                        Fields.of("accepted", true)
+                                .and("check", check)
+                                .and("answer", accepted.answer())
+                                .and("changes", accepted.changes()));
         if (!check && !accepted.changes().isEmpty()) {
             screen().progress("Next: ./holdfast fence check");
         }
@@ -65,11 +65,11 @@ public final class FenceSet extends Verb {
     private int show(FencingChange.Refused refused) {
         if (screen().isJson()) {
             screen().result(
-                    "",
-                    Fields.of("accepted", false)
-                            .and("check", check)
-                            .and("answer", refused.problems().getFirst())
-                            .and("problems", refused.problems()));
+                            "",
+                            Fields.of("accepted", false)
+                                    .and("check", check)
+                                    .and("answer", refused.problems().getFirst())
+                                    .and("problems", refused.problems()));
         } else {
             refused.problems().forEach(screen()::progress);
             screen().progress("holdfast: nothing was changed");

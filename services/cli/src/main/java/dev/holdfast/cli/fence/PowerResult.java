@@ -22,7 +22,11 @@ final class PowerResult {
                             .and("result", isWell ? "done" : isOver ? "failed" : "pending")
                             .and("level", result.level())
                             .and("tookMs", result.took())
-                            .and("steps", result.steps().stream().map(PowerResult::fields).toList()));
+                            .and(
+                                    "steps",
+                                    result.steps().stream()
+                                            .map(PowerResult::fields)
+                                            .toList()));
         } else {
             screen.progress("holdfast: " + result.answer().text());
         }

@@ -35,7 +35,8 @@ final class GuestRename extends Verb {
     @Override
     public Integer call() {
         String question = guest + " runs. It is stopped, renamed to " + to + ", and started again.";
-        return ask(change, context -> new GuestRenaming(context, guest, to)
-                .run(yes, () -> Confirmation.require(question, "yes")));
+        return ask(
+                change,
+                context -> new GuestRenaming(context, guest, to).run(yes, () -> Confirmation.require(question, "yes")));
     }
 }

@@ -96,7 +96,10 @@ public final class SupportCommand extends Verb implements TopCommand {
         Path target = file != null ? file : defaultFile(Host.name(), now);
         var logs = new LocalFiles.Selection(logSize << 20, (long) MIB_OF_ALL_LOGS << 20, withGuestLogs);
         SupportBundle.Result result = new SupportBundle(folder, this::config, this::access, this::run, progress())
-                .write(target, force, new SupportBundle.Scope(List.of(spec().root().version()), now, from, logs, timeout));
+                .write(
+                        target,
+                        force,
+                        new SupportBundle.Scope(List.of(spec().root().version()), now, from, logs, timeout));
         show(target.toAbsolutePath().normalize(), result.bytes(), result.missing());
         return ExitCode.OK;
     }

@@ -53,11 +53,11 @@ final class WatchdogTestCommand extends Verb {
             WatchdogTesting.Result result = new WatchdogTesting(context, node).run(within);
             String verdict = result.passed() ? "passed" : result.isJudged() ? "refused" : "no result";
             screen().result(
-                    PlainText.line("watchdog of " + node + ": " + verdict + ": " + result.text()),
-                    Fields.of("node", node)
-                            .and("device", result.device())
-                            .and("verdict", verdict)
-                            .and("result", result.text()));
+                            PlainText.line("watchdog of " + node + ": " + verdict + ": " + result.text()),
+                            Fields.of("node", node)
+                                    .and("device", result.device())
+                                    .and("verdict", verdict)
+                                    .and("result", result.text()));
             return result.passed() ? ExitCode.OK : ExitCode.FAILED;
         });
     }

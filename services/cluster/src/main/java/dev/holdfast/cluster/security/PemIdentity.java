@@ -34,7 +34,8 @@ public record PemIdentity(List<X509Certificate> chain, PrivateKey key) {
         KeyPair pair = Certificates.newPair();
         GeneralName[] names = hosts.stream()
                 .map(host -> host.replaceAll("[\\[\\]]", ""))
-                .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .map(host ->
+                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
                 .toArray(GeneralName[]::new);
         JcaX509v3CertificateBuilder builder =
                 Certificates.builder(new X500Principal(subject), subject, pair.getPublic(), begin, end);

@@ -103,7 +103,8 @@ public final class Acts {
     private List<Button> buttons(Reading reading, Visitor visitor, Subject subject, Stream<Act> acts) {
         return acts.map(act -> new Intent(act, subject))
                 .filter(intent -> intent.isOpenTo(visitor.role()) && AvailableActions.isCurrent(reading))
-                .filter(intent -> AvailableActions.fits(intent, reading.overview().state(), names.of(visitor)))
+                .filter(intent ->
+                        AvailableActions.fits(intent, reading.overview().state(), names.of(visitor)))
                 .map(Intent::button)
                 .toList();
     }

@@ -34,7 +34,8 @@ public final class Call {
     /** @throws Refusal if the parameters cannot be decoded */
     static Call read(HttpRequest<?> http, String body) {
         Call call = new Call(http);
-        String encoded = call.isPost() ? body : Objects.requireNonNullElse(http.getUri().getRawQuery(), "");
+        String encoded =
+                call.isPost() ? body : Objects.requireNonNullElse(http.getUri().getRawQuery(), "");
         try {
             new QueryStringDecoder(encoded, StandardCharsets.UTF_8, false, MOST_PARAMETERS, true)
                     .parameters()

@@ -36,9 +36,8 @@ public final class EventStreams {
                 .concatMap(_ -> Flux.fromIterable(feed.next()), 0)
                 .doOnError(bug -> LOG.error("A stream failed", bug));
         // Counted from the subscription, since the answer to a HEAD has none.
-        Publisher<Event<String>> counted = Flux.defer(() -> free.tryAcquire()
-                ? events.startWith(RETRY).doFinally(_ -> free.release())
-                : Flux.just(RETRY));
+        Publisher<Event<String>> counted = Flux.defer(
+                () -> free.tryAcquire() ? events.startWith(RETRY).doFinally(_ -> free.release()) : Flux.just(RETRY));
         return HttpResponse.ok(counted).contentType(MediaType.TEXT_EVENT_STREAM_TYPE);
     }
 }

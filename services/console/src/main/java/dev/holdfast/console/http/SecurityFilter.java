@@ -34,7 +34,8 @@ final class SecurityFilter {
             "Accept-Encoding");
 
     /** No part begins with a dot, so no path leaves the two folders. */
-    private static final Pattern FILE = Pattern.compile("/(?:assets|webjars)(?:/\\w[\\w.-]*){1,8}\\.(?:css|js|svg|png)");
+    private static final Pattern FILE =
+            Pattern.compile("/(?:assets|webjars)(?:/\\w[\\w.-]*){1,8}\\.(?:css|js|svg|png)");
 
     private final Endpoint endpoint;
 
@@ -72,7 +73,9 @@ final class SecurityFilter {
         }
         return hosts.size() == 1 && endpoint.serves(hosts.getFirst())
                 ? Optional.empty()
-                : text(421, "This console does not answer to that host name. Use its IP address, or start it with --name.");
+                : text(
+                        421,
+                        "This console does not answer to that host name. Use its IP address, or start it with --name.");
     }
 
     private static Optional<HttpResponse<?>> text(int status, String text) {

@@ -102,8 +102,9 @@ final class LoginController {
             return form(call, 403, "This form is too old, or your browser refuses cookies. Try again.", false);
         }
         call.requireToken(Tokens.ofForms(call.cookie(FORM_COOKIE).orElseThrow()));
-        String name =
-                way == LoginMethod.PASSWORD ? "" : call.parameter("name").strip().toLowerCase(Locale.ROOT);
+        String name = way == LoginMethod.PASSWORD
+                ? ""
+                : call.parameter("name").strip().toLowerCase(Locale.ROOT);
         String password = call.parameter("password").strip();
         Proof proof =
                 attempts.run(call.client(), name, () -> sessions.accounts().prove(name, password));
@@ -114,7 +115,8 @@ final class LoginController {
             case Proof.Refused _ -> {
                 // Not the name: people type their password into that field by mistake.
                 LOG.warn("A login from {} was refused", call.client());
-                yield form(call, 403, way == LoginMethod.PASSWORD ? "Wrong password." : "Wrong name or password.", false);
+                yield form(
+                        call, 403, way == LoginMethod.PASSWORD ? "Wrong password." : "Wrong name or password.", false);
             }
         };
     }

@@ -8,4 +8,5 @@ package dev.holdfast.console.login;
  * @param notice why the form is shown again; empty the first time
  * @param isClusterSilent whether to say what a person can do without the cluster
  */
-public record LoginForm(LoginMethod way, String token, String next, String name, String notice, boolean isClusterSilent) {}
+public record LoginForm(
+        LoginMethod way, String token, String next, String name, String notice, boolean isClusterSilent) {}

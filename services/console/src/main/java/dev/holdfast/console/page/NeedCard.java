@@ -45,7 +45,8 @@ public record NeedCard(
                 advice(first.advice()),
                 Since.of(first, situation).orElse(null),
                 need.isOfMany() ? need.findings().stream().map(Finding::subject).toList() : List.of(),
-                situation.claims(need.findings().stream().map(OpenProblem::subject).collect(Collectors.toSet())),
+                situation.claims(
+                        need.findings().stream().map(OpenProblem::subject).collect(Collectors.toSet())),
                 need.isOfMany() ? List.of() : buttons.forFinding(first));
     }
 

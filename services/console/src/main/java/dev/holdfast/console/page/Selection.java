@@ -74,7 +74,8 @@ record Selection(Address address, Situation situation) {
         if (guest == null && node == null && !search.isEmpty()) {
             // A search in the text as it is stored would tell a secret letter by letter.
             wanted = event -> Stream.of(Times.inSeconds(event.summary()), situation.masked(event.summary()))
-                    .map(summary -> summary + "\n" + Sentence.of(event.entity(), summary).text())
+                    .map(summary -> summary + "\n"
+                            + Sentence.of(event.entity(), summary).text())
                     .allMatch(address::finds);
         }
         return situation.reading().events().stream()
@@ -94,8 +95,8 @@ record Selection(Address address, Situation situation) {
                 ? situation.needs()
                 : OpenProblem.of(situation.health().findings().stream()
                         .filter(finding -> finding.subject().equals(address.name()))
-                        .filter(finding ->
-                                OpenProblem.isAboutGuest(finding) == address.path().equals("/guest"))
+                        .filter(finding -> OpenProblem.isAboutGuest(finding)
+                                == address.path().equals("/guest"))
                         .toList());
     }
 }

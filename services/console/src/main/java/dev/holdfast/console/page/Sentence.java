@@ -33,7 +33,8 @@ public record Sentence(String subject, String what, List<String> reasons) {
         String text = summary.replaceFirst("^(\\S+): (start|stop) on ", "$1 is to $2 on ")
                 .replaceFirst("^(\\S+ declared), requested state: ", "$1: its requested state is ")
                 .replaceFirst("^(accepted|refused): ", "command $1: ");
-        boolean isNamed = text.startsWith(entity + " ") || text.startsWith(entity + ":") || text.startsWith(entity + "/");
+        boolean isNamed =
+                text.startsWith(entity + " ") || text.startsWith(entity + ":") || text.startsWith(entity + "/");
         String subject = isNamed ? entity : "";
         List<String> lines = new ArrayList<>();
         int start = subject.length();

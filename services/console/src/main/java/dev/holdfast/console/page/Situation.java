@@ -52,8 +52,9 @@ public final class Situation {
         Overview read = Objects.requireNonNullElse(reading.overview(), NOTHING);
         this.overview = old == null ? read : read.asLastRead();
         this.health = overview.health();
-        this.byGuest =
-                health.findings().stream().filter(OpenProblem::isAboutGuest).collect(Collectors.groupingBy(Finding::subject));
+        this.byGuest = health.findings().stream()
+                .filter(OpenProblem::isAboutGuest)
+                .collect(Collectors.groupingBy(Finding::subject));
         this.needs = isRead() ? OpenProblem.of(health.findings()) : List.of();
         this.backups = new BackupLines(overview.state(), reading.at(), reading.secrets());
     }

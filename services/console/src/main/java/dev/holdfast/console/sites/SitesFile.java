@@ -44,7 +44,8 @@ final class SitesFile {
     }
 
     private static List<YamlSection> entries(Path file) {
-        String text = YamlFile.text(file, MOST_BYTES, reason -> Failure.badInput("cannot read " + file + ": it " + reason));
+        String text =
+                YamlFile.text(file, MOST_BYTES, reason -> Failure.badInput("cannot read " + file + ": it " + reason));
         Problems problems = new Problems(file.toString())
                 .withoutValues()
                 .throwing(problem -> Failure.badInput(file + ": " + problem.atLine()));
@@ -52,7 +53,9 @@ final class SitesFile {
                 .orElseThrow()
                 .only("sites")
                 .sectionsApart("sites");
-        require(!entries.isEmpty(), file + " must have one field, 'sites', with a list of at least one site. See " + EXAMPLE);
+        require(
+                !entries.isEmpty(),
+                file + " must have one field, 'sites', with a list of at least one site. See " + EXAMPLE);
         return entries;
     }
 

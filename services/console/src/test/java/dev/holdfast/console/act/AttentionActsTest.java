@@ -54,10 +54,11 @@ class AttentionActsTest {
         desk.submit(one, desk.form(one, "/act?do=claim&node=a", "who", "nightshift"));
         PageController pages = new PageController(
                 SampleReadings.CONFIG, desk::reading, new EmptyPast(), desk.acts, new EventStreams());
-        Function<Desk.Person, String> sentTo = person -> pages.updates(new Request("/stream", Map.of(), person)).next().stream()
-                .map(Event::getData)
-                .toList()
-                .toString();
+        Function<Desk.Person, String> sentTo =
+                person -> pages.updates(new Request("/stream", Map.of(), person)).next().stream()
+                        .map(Event::getData)
+                        .toList()
+                        .toString();
 
         assertThat(sentTo.apply(one)).contains("I am no longer on it");
         assertThat(sentTo.apply(other)).contains("Take over").doesNotContain("I am no longer on it");

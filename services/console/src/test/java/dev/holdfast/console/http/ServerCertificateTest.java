@@ -83,7 +83,10 @@ class ServerCertificateTest {
             while (isShown(server, old)) {
                 Thread.sleep(50);
             }
-            assertThat(ask(server, login, Pem.certificates(Files.readString(certificate)).getFirst()))
+            assertThat(ask(
+                            server,
+                            login,
+                            Pem.certificates(Files.readString(certificate)).getFirst()))
                     .contains("303");
         }
     }
@@ -164,7 +167,8 @@ class ServerCertificateTest {
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream()
-                    .write(("GET " + target + " HTTP/1.0\r\nHost: localhost:8443\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+                    .write(("GET " + target + " HTTP/1.0\r\nHost: localhost:8443\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
             return Client.readUntil(socket, "\r\n\r\n");
         }
     }

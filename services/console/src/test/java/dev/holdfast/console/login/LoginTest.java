@@ -66,7 +66,8 @@ class LoginTest {
 
         @Get
         HttpResponse<String> who(@RequestAttribute Request request) {
-            return Responses.html("'" + request.visitor().name() + "' may " + request.visitor().role());
+            return Responses.html("'" + request.visitor().name() + "' may "
+                    + request.visitor().role());
         }
 
         @Get(uri = "/stream", produces = MediaType.TEXT_EVENT_STREAM)

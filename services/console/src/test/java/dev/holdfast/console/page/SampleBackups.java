@@ -27,12 +27,11 @@ final class SampleBackups {
 
     private static final long MIB = 1 << 20;
     private static final Instant NOW = SampleReadings.well().at();
-    private static final BackupPolicy DAILY =
-            BackupPolicy.builder()
-                    .set(BackupPolicy::to, "vault")
-                    .set(BackupPolicy::every, Duration.ofDays(1))
-                    .set(BackupPolicy::prove, Duration.ofDays(7))
-                    .build();
+    private static final BackupPolicy DAILY = BackupPolicy.builder()
+            .set(BackupPolicy::to, "vault")
+            .set(BackupPolicy::every, Duration.ofDays(1))
+            .set(BackupPolicy::prove, Duration.ofDays(7))
+            .build();
     private static final TargetFacts VAULT = new TargetFacts(true, 40_000 * MIB, NOW.minus(Duration.ofHours(15)));
     private static final List<Backup> RECENT =
             IntStream.range(0, 6).mapToObj(SampleBackups::backup).toList();

@@ -177,15 +177,22 @@ public final class SampleReadings {
                 .set(GuestSpec::environment, Map.of("LICENCE", SECRET))
                 .set(GuestSpec::volume, VolumeKind.DIRECTORY)
                 .set(GuestSpec::port, 9000)
-                .set(GuestSpec::probe, ProbeSpec.Sql.builder()
-                        .set(ProbeSpec.Sql::url, "jdbc:postgresql://db/" + SECRET)
-                        .set(ProbeSpec.Sql::user, "app")
-                        .set(ProbeSpec.Sql::password, SECRET)
-                        .set(ProbeSpec.Sql::query, "select 1")
-                        .build())
-                .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::interval, Duration.ofSeconds(isBilling ? 20 : 5)))
+                .set(
+                        GuestSpec::probe,
+                        ProbeSpec.Sql.builder()
+                                .set(ProbeSpec.Sql::url, "jdbc:postgresql://db/" + SECRET)
+                                .set(ProbeSpec.Sql::user, "app")
+                                .set(ProbeSpec.Sql::password, SECRET)
+                                .set(ProbeSpec.Sql::query, "select 1")
+                                .build())
+                .set(
+                        GuestSpec::replication,
+                        ReplicationPolicy.DEFAULT.with(
+                                ReplicationPolicy::interval, Duration.ofSeconds(isBilling ? 20 : 5)))
                 .set(GuestSpec::maxDataLoss, isBilling ? Duration.ofSeconds(1) : null)
-                .set(GuestSpec::nodes, isBilling ? NodeRules.ANY.with(NodeRules::preferred, List.of("a")) : NodeRules.ANY)
+                .set(
+                        GuestSpec::nodes,
+                        isBilling ? NodeRules.ANY.with(NodeRules::preferred, List.of("a")) : NodeRules.ANY)
                 .build();
     }
 

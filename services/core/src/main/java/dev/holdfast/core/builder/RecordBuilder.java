@@ -44,7 +44,9 @@ public final class RecordBuilder<R extends Record> {
     public static <R extends Record> RecordBuilder<R> from(R record) {
         RecordBuilder<R> builder = new RecordBuilder<>((Class<R>) record.getClass());
         List<RecordComponent> components = builder.components();
-        Arrays.setAll(builder.values, at -> call(() -> components.get(at).getAccessor().invoke(record)));
+        Arrays.setAll(
+                builder.values,
+                at -> call(() -> components.get(at).getAccessor().invoke(record)));
         return builder;
     }
 

@@ -76,7 +76,9 @@ public final class StorageNames {
     public static GuestSpec given(ClusterState state, GuestSpec spec) {
         return spec.storedAs() != null
                 ? spec
-                : spec.with(GuestSpec::storedAs, of(state, spec.name()).orElse(spec.name() + "." + (state.decisions() + 1)));
+                : spec.with(
+                        GuestSpec::storedAs,
+                        of(state, spec.name()).orElse(spec.name() + "." + (state.decisions() + 1)));
     }
 
     /** Whether the guest has just got a storage name of its own, under which nothing can be kept yet. */

@@ -130,12 +130,11 @@ class BackupProofsTest {
 
     @Test
     void backupsThatTakeLongerThanTheirIntervalAreProvenToo() {
-        BackedUpCluster world =
-                new BackedUpCluster(BackupPolicy.builder()
-                        .set(BackupPolicy::to, "vault")
-                        .set(BackupPolicy::every, Duration.ofMinutes(1))
-                        .set(BackupPolicy::prove, DAY)
-                        .build());
+        BackedUpCluster world = new BackedUpCluster(BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, Duration.ofMinutes(1))
+                .set(BackupPolicy::prove, DAY)
+                .build());
         world.worksFor(Duration.ofMinutes(3));
         world.made();
 

@@ -231,8 +231,16 @@ class FailoverForecastTest {
                 .set(MachineSpec::memoryBytes, gibibytes * GIB)
                 .set(MachineSpec::cpus, 2)
                 .set(MachineSpec::type, "pc-q35-7.2")
-                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
-                .set(MachineSpec::network, List.of(MachineNetwork.builder().set(MachineNetwork::bridge, "br1").build()))
+                .set(
+                        MachineSpec::disks,
+                        List.of(MachineDisk.builder()
+                                .set(MachineDisk::file, "system.raw")
+                                .build()))
+                .set(
+                        MachineSpec::network,
+                        List.of(MachineNetwork.builder()
+                                .set(MachineNetwork::bridge, "br1")
+                                .build()))
                 .build();
         return Guests.namedOn(name, "a").toBuilder()
                 .set(GuestSpec::command, List.of())

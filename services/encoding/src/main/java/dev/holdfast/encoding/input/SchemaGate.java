@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses a record about guests, alerts, claims, backups, power fencing, the watchdog or the gap of the log that a foreign client wrote before
- * its schema was in force. What follows from it could not be written, and the decision maker would stop. The refusal becomes part of
+ * Refuses a record about guests, alerts, claims, backups, power fencing, the watchdog or the gap of the log that a foreign client wrote
+ * before its schema was in force. What follows from it could not be written, and the decision maker would stop. The refusal becomes part of
  * the journal's line.
  */
 public final class SchemaGate {

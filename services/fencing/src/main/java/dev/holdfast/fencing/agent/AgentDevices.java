@@ -70,7 +70,8 @@ public final class AgentDevices implements FenceDevices {
                 : Power.UNKNOWN;
     }
 
-    private String why(FenceLevel level, FenceAgentCatalog.Agent agent, AgentRun.Ended ended, Map<String, String> values) {
+    private String why(
+            FenceLevel level, FenceAgentCatalog.Agent agent, AgentRun.Ended ended, Map<String, String> values) {
         if (ended.exit().isEmpty()) {
             Map<String, String> open = AgentInput.options(level, Map.of(), agent.metadata());
             String seconds = BigDecimal.valueOf(level.timeout().toMillis(), 3)

@@ -47,7 +47,8 @@ public record ClassArchive(Path libraries) {
 
     /** Java's options up to the main class: the class path, and the archive beside its first entry if there is one. */
     public static List<String> optionsFor(String classPath) {
-        ClassArchive archive = new ClassArchive(Path.of(classPath.split(File.pathSeparator)[0]).resolveSibling(""));
+        ClassArchive archive =
+                new ClassArchive(Path.of(classPath.split(File.pathSeparator)[0]).resolveSibling(""));
         return Files.exists(archive.file()) ? archive.options(classPath) : List.of("-cp", classPath);
     }
 

@@ -13,7 +13,8 @@ class FileTreeTest {
 
     @Test
     void whatALinkLeadsToIsNotDeleted(@TempDir Path root) throws IOException {
-        Path kept = Files.createFile(Files.createDirectory(root.resolve("outside")).resolve("kept"));
+        Path kept =
+                Files.createFile(Files.createDirectory(root.resolve("outside")).resolve("kept"));
         for (String name : List.of("deleted", "discarded")) {
             Path inner = Files.createDirectories(root.resolve(name).resolve("inner"));
             Files.createSymbolicLink(inner.resolve("link"), kept.getParent());

@@ -21,7 +21,8 @@ class CommandTest {
 
     @Test
     void outputPastTheLimitIsDroppedAndHoldsNobodyUp() throws IOException {
-        Command.Result result = Command.of("head", "-c", "50000000", "/dev/zero").run();
+        Command.Result result =
+                Command.of("head", "-c", "50000000", "/dev/zero").run();
 
         assertThat(result.succeeded()).isTrue();
         assertThat(result.output().length()).isEqualTo(Command.MOST_OUTPUT_BYTES);

@@ -35,11 +35,7 @@ final class FenceHosts {
     private final DecisionWatch log;
     private final NodeBeans.Encoders encoders;
 
-    FenceHosts(
-            NodeConfig config,
-            NodeFolder folder,
-            DecisionWatch log,
-            NodeBeans.Encoders encoders) {
+    FenceHosts(NodeConfig config, NodeFolder folder, DecisionWatch log, NodeBeans.Encoders encoders) {
         this.config = config;
         this.folder = folder;
         this.log = log;

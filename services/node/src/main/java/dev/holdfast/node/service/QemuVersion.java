@@ -36,7 +36,8 @@ final class QemuVersion {
     }
 
     private static String ask(Path program) throws IOException, InterruptedException {
-        Command asking = Command.of(program.toString(), "--version").withErrors().within(ANSWERS_WITHIN);
+        Command asking =
+                Command.of(program.toString(), "--version").withErrors().within(ANSWERS_WITHIN);
         Matcher told = VERSION.matcher(asking.runInterruptibly().output());
         return told.find() ? told.group(1) : null;
     }

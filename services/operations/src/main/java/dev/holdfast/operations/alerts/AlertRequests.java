@@ -46,7 +46,9 @@ public record AlertRequests(OperationContext context) {
 
     /** @param settle how long a trouble must be gone before it is over; null for as long as before */
     public Operator.Answer enable(Duration settle) {
-        Duration wanted = settle != null ? settle : present(context.access()).state().attention().settle();
+        Duration wanted = settle != null
+                ? settle
+                : present(context.access()).state().attention().settle();
         return ask(new OperatorCommand.EnableAlerts(wanted));
     }
 
@@ -58,7 +60,9 @@ public record AlertRequests(OperationContext context) {
     public boolean test(String only, Consumer<TestResult> results) {
         boolean allSent = true;
         try (Timeline events = Timeline.following(context.access(), 0)) {
-            for (String node : only != null ? List.of(only) : liveNodes(present(context.access()).state())) {
+            for (String node : only != null
+                    ? List.of(only)
+                    : liveNodes(present(context.access()).state())) {
                 context.say("Node " + node + " sends a test message. This takes up to 30 s ...");
                 TestResult result = test(events, node);
                 results.accept(result);

@@ -50,7 +50,8 @@ public record JournalAudit(JournalSource source, ProgressListener progress) {
             throw Failure.failed("not signed: the journal is empty");
         }
         String hash = Chain.text(Chain.of(last.value));
-        return Signature.by(key, source.cluster(), result.to(), hash, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+        return Signature.by(
+                key, source.cluster(), result.to(), hash, Instant.now().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Checks an exported journal, and copies it into the data folder. */
@@ -61,7 +62,8 @@ public record JournalAudit(JournalSource source, ProgressListener progress) {
                 throw Failure.failed(file + " was changed: " + result.reason() + ". It was not imported");
             }
             long first = result.to() - result.entries() + 1;
-            Path kept = data.resolve("imported").resolve(source.cluster() + "-" + first + "-" + result.to() + ".journal");
+            Path kept =
+                    data.resolve("imported").resolve(source.cluster() + "-" + first + "-" + result.to() + ".journal");
             copy(file, kept);
             return new Imported(kept, source.cluster(), result.entries(), first, result.to());
         }
@@ -91,11 +93,12 @@ public record JournalAudit(JournalSource source, ProgressListener progress) {
         List<Signature> all = SignatureFile.read(signatures);
         for (Signature each : all) {
             if (!each.cluster().equals(cluster)) {
-                throw Failure.badInput(signatures + ": entry " + each.entry() + " was signed for cluster '" + each.cluster()
-                        + "', this is '" + cluster + "'");
+                throw Failure.badInput(signatures + ": entry " + each.entry() + " was signed for cluster '"
+                        + each.cluster() + "', this is '" + cluster + "'");
             }
             if (!each.isBy(by)) {
-                throw Failure.failed(signatures + ": the signature of entry " + each.entry() + " was not made with the key " + key);
+                throw Failure.failed(
+                        signatures + ": the signature of entry " + each.entry() + " was not made with the key " + key);
             }
         }
         return all;

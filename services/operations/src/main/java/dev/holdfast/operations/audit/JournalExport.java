@@ -34,10 +34,12 @@ public record JournalExport(JournalSource source, Instant begin, Instant end, Pr
         try {
             Slice slice = Slice.find(source.codecs(), values(), begin, end);
             if (slice.first() == 0) {
-                throw Failure.failed("there is nothing to export: the journal is empty, or no checkpoint of it is kept");
+                throw Failure.failed(
+                        "there is nothing to export: the journal is empty, or no checkpoint of it is kept");
             }
             Mask mask = maskNames ? maskFor(slice) : null;
-            boolean masksPasswords = !withPasswords && MaskedJournal.hasPasswords(source.codecs(), values(), slice.last());
+            boolean masksPasswords =
+                    !withPasswords && MaskedJournal.hasPasswords(source.codecs(), values(), slice.last());
             if (masksPasswords) {
                 mask = maskNames ? mask.andPasswords() : Mask.ofPasswords();
             }
@@ -64,8 +66,7 @@ public record JournalExport(JournalSource source, Instant begin, Instant end, Pr
         }
     }
 
-    private long write(Path target, Slice slice, Mask names, boolean mask, boolean masksPasswords)
-            throws IOException {
+    private long write(Path target, Slice slice, Mask names, boolean mask, boolean masksPasswords) throws IOException {
         String before = names == null ? slice.before() : Chain.text(Chain.beginning());
         try (JournalFileWriter file =
                 new JournalFileWriter(target, source.cluster(), before, mask, source.registered())) {
@@ -82,7 +83,9 @@ public record JournalExport(JournalSource source, Instant begin, Instant end, Pr
             Iterator<byte[]> values = values();
             while (values.hasNext()) {
                 byte[] value = values.next();
-                long entry = reader.read(value) instanceof JournalReader.Line.Read read ? read.entry().entry() : -1;
+                long entry = reader.read(value) instanceof JournalReader.Line.Read read
+                        ? read.entry().entry()
+                        : -1;
                 if (entry > slice.last()) {
                     break;
                 }
@@ -101,7 +104,8 @@ public record JournalExport(JournalSource source, Instant begin, Instant end, Pr
         try {
             masked.add(value);
         } catch (IllegalArgumentException damaged) {
-            throw Failure.failed(damaged.getMessage() + ". Export it as it is: --with-passwords, and no --mask-names", damaged);
+            throw Failure.failed(
+                    damaged.getMessage() + ". Export it as it is: --with-passwords, and no --mask-names", damaged);
         }
     }
 
@@ -112,7 +116,8 @@ public record JournalExport(JournalSource source, Instant begin, Instant end, Pr
             if (!result.isSound()) {
                 Files.delete(target);
                 throw Failure.failed("--mask-names: masking changes the decisions. One of these guest names is "
-                        + "probably also a word in a stored text: " + String.join(", ", slice.guests()) + ". Nothing was written");
+                        + "probably also a word in a stored text: " + String.join(", ", slice.guests())
+                        + ". Nothing was written");
             }
         }
     }

@@ -119,8 +119,7 @@ public final class BackupListing {
     }
 
     private void ofTarget(Target target, Path work, String guest) throws BackupException, InterruptedException {
-        remarks.accept(
-                        "Asking " + target.name() + ". Sizes and proofs are on the cluster's log, and are not shown.");
+        remarks.accept("Asking " + target.name() + ". Sizes and proofs are on the cluster's log, and are not shown.");
         List<String> guests = new Catalogue(target, work).guests();
         if (guest != null && !guests.contains(guest)) {
             throw Failure.badInput(
@@ -191,7 +190,9 @@ public final class BackupListing {
         gone += (int) rows.stream().filter(row -> row.known() == Known.GONE).count();
         strange +=
                 (int) rows.stream().filter(row -> row.known() == Known.STRANGE).count();
-        table.accept(rows.stream().filter(row -> withGone || row.known() != Known.GONE).toList());
+        table.accept(rows.stream()
+                .filter(row -> withGone || row.known() != Known.GONE)
+                .toList());
         if (rows.isEmpty()) {
             remarks.accept(guest + " has no backup yet.");
         }

@@ -47,7 +47,11 @@ public record BackupTargetSetup(Consumer<String> progress) {
             boolean created = prepare(access, before, force);
             BackupTargetReport report = BackupTargetReport.of(access, facts, progress);
             nodes.install(target);
-            return new Installed(report, created, nodes, SecretInstallation.on(nodes.names(), config).elsewhere());
+            return new Installed(
+                    report,
+                    created,
+                    nodes,
+                    SecretInstallation.on(nodes.names(), config).elsewhere());
         }
     }
 
@@ -61,8 +65,9 @@ public record BackupTargetSetup(Consumer<String> progress) {
         BackupTargetReport.reach(access, progress);
         Catalogue catalogue = new Catalogue(access.target().with(BackupTargetReport.BRIEF), access.work());
         if (!access.call(() -> catalogue.renew(guest))) {
-            throw Failure.failed("target " + access.target() + " still has the repository of " + guest
-                    + ". Nothing was changed. To give it up, move its folder away at the target and repeat this command");
+            throw Failure.failed(
+                    "target " + access.target() + " still has the repository of " + guest
+                            + ". Nothing was changed. To give it up, move its folder away at the target and repeat this command");
         }
     }
 

@@ -69,7 +69,8 @@ public final class FollowedRequest {
     private void await(TopicTail tail, StateReader states, Duration limit) {
         long begun = System.nanoTime();
         long stateDue = begun;
-        while (!isOver() && (limit == null || Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) < 0)) {
+        while (!isOver()
+                && (limit == null || Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) < 0)) {
             if (System.nanoTime() - stateDue >= 0) {
                 Optional<PresentState> present = states.read();
                 // The event that ended the request must be read before a state that lacks the request.

@@ -34,7 +34,8 @@ public record DrillReport(List<Receipt> receipts, List<String> files, List<Strin
             OperationContext context, Outcome outcome, long since, Instant begun, Duration mostLost) {
         try (JournalSource journal = context.journal()) {
             List<Receipt> receipts = Receipts.of(journal.past(begun)).stream()
-                    .filter(receipt -> receipt.number() > since && outcome.guests().contains(receipt.guest()))
+                    .filter(receipt ->
+                            receipt.number() > since && outcome.guests().contains(receipt.guest()))
                     .toList();
             return new DrillReport(receipts, saved(context, receipts), faults(outcome, receipts, mostLost));
         } catch (Past.BrokenJournal broken) {
@@ -47,7 +48,8 @@ public record DrillReport(List<Receipt> receipts, List<String> files, List<Strin
         try (JournalSource journal = context.journal()) {
             History history = journal.history(context.progress());
             return receipts.stream()
-                    .map(receipt -> ReceiptFiles.file(folder, receipt, journal.cluster(), history).toString())
+                    .map(receipt -> ReceiptFiles.file(folder, receipt, journal.cluster(), history)
+                            .toString())
                     .toList();
         }
     }
@@ -62,7 +64,8 @@ public record DrillReport(List<Receipt> receipts, List<String> files, List<Strin
         for (Receipt receipt : receipts) {
             Duration lost = receipt.loss().window();
             if (mostLost != null && (lost == null || lost.compareTo(mostLost) > 0)) {
-                faults.add(receipt.guest() + " lost " + Span.of(lost) + " of data, more than the limit of " + Span.of(mostLost));
+                faults.add(receipt.guest() + " lost " + Span.of(lost) + " of data, more than the limit of "
+                        + Span.of(mostLost));
             }
         }
         return faults;

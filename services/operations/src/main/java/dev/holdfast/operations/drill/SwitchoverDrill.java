@@ -48,7 +48,8 @@ public final class SwitchoverDrill {
                 .map(GuestState::name)
                 .toList();
         if (movable.isEmpty()) {
-            throw Failure.failed("no guest to move. A drill needs a guest that is requested to run and does not have 'drill: forbidden'");
+            throw Failure.failed(
+                    "no guest to move. A drill needs a guest that is requested to run and does not have 'drill: forbidden'");
         }
         return movable;
     }
@@ -61,7 +62,8 @@ public final class SwitchoverDrill {
     /** @param within how long a guest may take to answer again; null for the usual time */
     public DrillReport run(Duration within) {
         Instant begun = Instant.now();
-        Outcome outcome = new MoveDrill(new Stage(context), maxLoss, within == null ? MOVED_WITHIN : within).run(guests);
+        Outcome outcome =
+                new MoveDrill(new Stage(context), maxLoss, within == null ? MOVED_WITHIN : within).run(guests);
         return DrillReport.of(context, outcome, before.decisions(), begun, Duration.ZERO);
     }
 }

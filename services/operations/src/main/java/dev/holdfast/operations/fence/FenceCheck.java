@@ -29,9 +29,13 @@ public record FenceCheck(OperationContext context) {
         SettingsReader reader = new SettingsReader(context.access());
         ClusterState before = reader.state();
         FencingSettings fencing = PowerSwitching.fencingOf(before);
-        CheckRound round = new CheckRound(before, node == null ? before.settings().nodes() : List.of(node));
-        List<String> withLevels = round.nodes().stream().filter(each -> !fencing.levelsOf(each).isEmpty()).toList();
-        withLevels.forEach(each -> context.operator().ask(new OperatorCommand.CheckFencing(each)).orRefused());
+        CheckRound round =
+                new CheckRound(before, node == null ? before.settings().nodes() : List.of(node));
+        List<String> withLevels = round.nodes().stream()
+                .filter(each -> !fencing.levelsOf(each).isEmpty())
+                .toList();
+        withLevels.forEach(each ->
+                context.operator().ask(new OperatorCommand.CheckFencing(each)).orRefused());
         ClusterState now = await(round, reader);
         List<LevelRow> rows = round.rows(now);
         List<String> warnings = new ArrayList<>();
@@ -40,7 +44,8 @@ public record FenceCheck(OperationContext context) {
                 warnings.add(row.level().name() + " of " + row.node() + " cannot be read by " + failure);
             }
         }
-        warnings.addAll(NearMisses.warnings(scrapes(now), withLevels, fencing.patienceFor(now.settings().timing())));
+        warnings.addAll(NearMisses.warnings(
+                scrapes(now), withLevels, fencing.patienceFor(now.settings().timing())));
         return new Result(now.settings(), rows, warnings, rows.stream().noneMatch(row -> isWrong(row, now)));
     }
 

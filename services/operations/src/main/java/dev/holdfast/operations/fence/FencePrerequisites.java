@@ -27,7 +27,8 @@ public record FencePrerequisites(String node, boolean answers, Map<String, Agent
     private static final int NO_SUCH_ROUTE = 404;
 
     /** @param get what the node answers on a path of its HTTP port; empty if it does not */
-    public static FencePrerequisites of(String node, FencingSettings fencing, Function<String, Optional<NodeHttp.Answer>> get) {
+    public static FencePrerequisites of(
+            String node, FencingSettings fencing, Function<String, Optional<NodeHttp.Answer>> get) {
         Optional<NodeHttp.Answer> secrets = get.apply("/fencing/secrets");
         if (secrets.isEmpty()) {
             return new FencePrerequisites(node, false, Map.of(), List.of());

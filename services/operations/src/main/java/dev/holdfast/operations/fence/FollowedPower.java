@@ -159,7 +159,8 @@ public final class FollowedPower {
         String text = isOver()
                 ? result
                 : "no result after " + Span.of(after)
-                        + ", and the request stands. Follow it with: ./holdfast events --follow --node " + request.node();
+                        + ", and the request stands. Follow it with: ./holdfast events --follow --node "
+                        + request.node();
         return new Result(new Operator.Answer(answer.id(), request.node(), true, text), succeeded, level, after, steps);
     }
 }

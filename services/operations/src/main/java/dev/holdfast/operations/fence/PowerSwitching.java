@@ -59,7 +59,8 @@ public record PowerSwitching(OperationContext context, String node, Duration wit
 
     /** @throws Failure if the node has none */
     private List<String> levels() {
-        List<FenceLevel> levels = fencingOf(new SettingsReader(context.access()).state()).levelsOf(node);
+        List<FenceLevel> levels =
+                fencingOf(new SettingsReader(context.access()).state()).levelsOf(node);
         if (levels.isEmpty()) {
             throw Failure.failed(
                     node + " has no fence level. Add one to the file, and run './holdfast fence set FILE'");
@@ -77,7 +78,8 @@ public record PowerSwitching(OperationContext context, String node, Duration wit
 
     private FollowedPower.Result follow(OperatorCommand.FenceRequest request) {
         try (Timeline events = Timeline.following(context.access(), 0)) {
-            Operator.Answer answer = context.operator().askAsThingsStand(request).orRefused();
+            Operator.Answer answer =
+                    context.operator().askAsThingsStand(request).orRefused();
             context.say(answer.text());
             long begun = System.nanoTime();
             FollowedPower followed = new FollowedPower(request, answer, context.progress());

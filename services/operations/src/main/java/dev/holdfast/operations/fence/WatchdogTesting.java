@@ -38,7 +38,8 @@ public final class WatchdogTesting {
     public Result run(Duration within) {
         Operator.Answer answer = context.operator().ask(new TestWatchdog(node)).orRefused();
         say(answer.text());
-        if (!Waiting.until(() -> look().filter(state -> isOver(state, answer.id())).isPresent(), within, BETWEEN_LOOKS)) {
+        if (!Waiting.until(
+                () -> look().filter(state -> isOver(state, answer.id())).isPresent(), within, BETWEEN_LOOKS)) {
             throw Failure.noAnswer("the test of " + node + " has no result after " + DurationText.of(within)
                     + ". It goes on, and './holdfast doctor' will show the result");
         }

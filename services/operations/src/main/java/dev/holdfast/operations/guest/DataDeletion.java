@@ -79,7 +79,8 @@ public final class DataDeletion {
             Waiting.until(() -> isOver(answer, events), context.patience().plus(stop), LOOK);
             SequencedMap<String, String> pendingOn = new LinkedHashMap<>();
             pending().forEach(node -> pendingOn.put(node, whyPending(node)));
-            return new Result(answer, List.copyOf(deleted), pendingOn, pending().stream().anyMatch(failures::containsKey));
+            return new Result(
+                    answer, List.copyOf(deleted), pendingOn, pending().stream().anyMatch(failures::containsKey));
         }
     }
 

@@ -41,7 +41,8 @@ public final class FailoverWarning {
         Consumer<String> warn = sentence -> context.say("warning: " + PlainText.line(sentence));
         try {
             if (answer.accepted()) {
-                of(before, checked(before, spec, reader::stateOrEmpty), spec.name()).forEach(warn);
+                of(before, checked(before, spec, reader::stateOrEmpty), spec.name())
+                        .forEach(warn);
             }
         } catch (Failure unread) {
             warn.accept("cannot tell whether each guest can still fail over: " + unread.getMessage());

@@ -43,7 +43,8 @@ public record GuestDeclaration(OperationContext context) {
             throw Failure.failed("guest " + spec.name()
                     + " already exists. Change it with 'guest set', or add --replace to use this file");
         }
-        GuestSpec addressed = new GuestAddresses(context.config().reach(), state.guests().values())
+        GuestSpec addressed = new GuestAddresses(
+                        context.config().reach(), state.guests().values())
                 .addressed(SpecText.unmasked(spec, known));
         warnOfNetwork(addressed, state);
         return known == null
@@ -87,18 +88,26 @@ public record GuestDeclaration(OperationContext context) {
     /** @param node where its data is, if it has any; null for any node of this host */
     private void sayLimits(GuestSpec spec, String node, boolean fresh) {
         Optional<TargetNode> here = here(node);
-        VolumeLimits limits = here.map(VolumeLimits::of).orElseGet(() -> new VolumeLimits(context.config().dataset().isEmpty(), false));
-        long bytes = fresh || !limits.directories() ? 0 : here.map(found -> found.dataOf(spec.name())).orElse(0L);
-        limits.warning(spec, bytes).ifPresentOrElse(
-                warning -> context.say("warning: " + warning),
-                () -> limits.note(spec).ifPresent(note -> context.progress().hint("note: " + note)));
+        VolumeLimits limits = here.map(VolumeLimits::of)
+                .orElseGet(() -> new VolumeLimits(context.config().dataset().isEmpty(), false));
+        long bytes = fresh || !limits.directories()
+                ? 0
+                : here.map(found -> found.dataOf(spec.name())).orElse(0L);
+        limits.warning(spec, bytes)
+                .ifPresentOrElse(
+                        warning -> context.say("warning: " + warning),
+                        () -> limits.note(spec)
+                                .ifPresent(note -> context.progress().hint("note: " + note)));
     }
 
     private void warnOfNetwork(GuestSpec spec, ClusterState state) {
         if (spec.network() != null) {
             state.nodes().values().stream()
                     .filter(node -> node.isLive() && spec.allows(node.name()))
-                    .flatMap(node -> Optional.ofNullable(GuestLinks.refusal(spec, node)).or(() -> GuestLinks.doubt(spec, node)).stream())
+                    .flatMap(node ->
+                            Optional.ofNullable(GuestLinks.refusal(spec, node))
+                                    .or(() -> GuestLinks.doubt(spec, node))
+                                    .stream())
                     .forEach(doubt -> context.say("warning: " + doubt + "; check 'address' and 'interface'"));
         }
     }
@@ -124,7 +133,10 @@ public record GuestDeclaration(OperationContext context) {
         List<String> nodes = spec.nodes().allowed();
         try {
             return nodes.size() == 1
-                    && TargetNode.find(context.data(), nodes.getFirst()).staged(spec.storageName()).stage() != StagedVolume.Stage.NOTHING;
+                    && TargetNode.find(context.data(), nodes.getFirst())
+                                    .staged(spec.storageName())
+                                    .stage()
+                            != StagedVolume.Stage.NOTHING;
         } catch (Failure | IOException notOfThisHost) {
             return false;
         }

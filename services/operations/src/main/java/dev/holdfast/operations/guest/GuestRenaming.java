@@ -55,7 +55,8 @@ public record GuestRenaming(OperationContext context, String guest, String to) {
         boolean isLeft;
         try {
             isLeft = !state.guests().containsKey(to)
-                    && LeftData.of(to, state, context.access(), context::journal).isPresent();
+                    && LeftData.of(to, state, context.access(), context::journal)
+                            .isPresent();
         } catch (Failure tooLongAgo) {
             isLeft = false;
         }
@@ -68,7 +69,8 @@ public record GuestRenaming(OperationContext context, String guest, String to) {
 
     /** The cluster needs none of this: it only brings {@code guest.specs} up to date for its other readers. */
     private void finish(GuestState known, StateReader states) {
-        Supplier<Optional<GuestState>> renamed = () -> Optional.ofNullable(states.state().guests().get(to))
+        Supplier<Optional<GuestState>> renamed = () -> Optional.ofNullable(
+                        states.state().guests().get(to))
                 .filter(now -> now.spec().storageName().equals(known.spec().storageName()));
         Duration within = known.spec().stopGrace().plus(context.patience());
         if (!Waiting.until(() -> renamed.get().isPresent(), within, LOOK)) {
@@ -77,7 +79,8 @@ public record GuestRenaming(OperationContext context, String guest, String to) {
         }
         renamed.get()
                 .filter(now -> !now.removing())
-                .ifPresent(now -> context.operator().declare(now.spec().with(GuestSpec::requestedState, now.requested())));
+                .ifPresent(
+                        now -> context.operator().declare(now.spec().with(GuestSpec::requestedState, now.requested())));
         if (!states.state().guests().containsKey(guest)) {
             context.operator().withdraw(guest);
         }

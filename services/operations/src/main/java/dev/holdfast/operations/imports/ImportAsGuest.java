@@ -60,7 +60,8 @@ public final class ImportAsGuest {
     }
 
     private List<String> warnings(List<String> nodes, VolumeLimits limits) {
-        return limits.warning(accepted(guestFile(nodes)), draft.bytes()).stream().toList();
+        return limits.warning(accepted(guestFile(nodes)), draft.bytes()).stream()
+                .toList();
     }
 
     /**
@@ -118,7 +119,8 @@ public final class ImportAsGuest {
         try {
             return target.staged(guest).stage();
         } catch (IOException unreadable) {
-            throw Failure.failed("cannot read the imported data on node " + target.name() + ": " + unreadable.getMessage());
+            throw Failure.failed(
+                    "cannot read the imported data on node " + target.name() + ": " + unreadable.getMessage());
         }
     }
 
@@ -127,7 +129,8 @@ public final class ImportAsGuest {
         try {
             if (!StagedVolume.isEmpty(target.live(guest))) {
                 throw Failure.badInput("node %s already has data of guest %s in %s. Choose another name with --name, or"
-                        .formatted(target.name(), guest, target.live(guest)) + " move that folder away if you do not need it");
+                                .formatted(target.name(), guest, target.live(guest))
+                        + " move that folder away if you do not need it");
             }
         } catch (IOException unreadable) {
             throw Failure.failed(target.live(guest) + " cannot be read: " + unreadable.getMessage());
@@ -146,7 +149,8 @@ public final class ImportAsGuest {
         try {
             Files.writeString(file, text);
         } catch (IOException failed) {
-            throw Failure.failed(file + " cannot be written: " + failed.getMessage() + ". Choose another path with --write");
+            throw Failure.failed(
+                    file + " cannot be written: " + failed.getMessage() + ". Choose another path with --write");
         }
     }
 }

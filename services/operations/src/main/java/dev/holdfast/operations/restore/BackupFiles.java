@@ -53,8 +53,10 @@ public record BackupFiles(InsideDisk disk, ProgressListener progress) {
             });
         } else {
             try (ScratchFolder work = scratch()) {
-                fetchDisk(backup, work).list(wanted.names())
-                        .forEach(each -> names.add(new Name(each.path(), each.kind(), each.bytes(), each.mode(), null)));
+                fetchDisk(backup, work)
+                        .list(wanted.names())
+                        .forEach(
+                                each -> names.add(new Name(each.path(), each.kind(), each.bytes(), each.mode(), null)));
             }
         }
         names.sort(Comparator.comparing(Name::path));
@@ -97,7 +99,8 @@ public record BackupFiles(InsideDisk disk, ProgressListener progress) {
         return new ScratchFolder(disk.scratch());
     }
 
-    private DiskReader fetchDisk(Chosen backup, ScratchFolder work) throws BackupException, IOException, InterruptedException {
+    private DiskReader fetchDisk(Chosen backup, ScratchFolder work)
+            throws BackupException, IOException, InterruptedException {
         String image = PathInBackup.of(disk.image()).text();
         progress.accept("Fetching the whole disk image %s into %s. It is deleted afterwards."
                 .formatted(PathInBackup.shown(image), disk.scratch()));
@@ -105,7 +108,9 @@ public record BackupFiles(InsideDisk disk, ProgressListener progress) {
         try (ProgressListener.Transfer transfer = progress.transfer()) {
             backup.archive().get(backup.contents(), image, file, transfer);
         }
-        DiskReader reader = Disk.open(file, format(image, backup.contents().spec().machine())).reader(disk.partition());
+        DiskReader reader = Disk.open(
+                        file, format(image, backup.contents().spec().machine()))
+                .reader(disk.partition());
         reader.warnings().forEach(warning -> progress.accept("  warning: " + warning));
         return reader;
     }

@@ -41,7 +41,8 @@ public record ClusterRestore(
             throw Failure.failed("the cluster still uses the previous release's schemas. When all nodes run this "
                     + "release, run './holdfast schemas register' and try again");
         }
-        GuestState present = new StateReader(context.access()).stateOrEmpty().guests().get(guest);
+        GuestState present =
+                new StateReader(context.access()).stateOrEmpty().guests().get(guest);
         RestoreSite site = site(guest, node == null ? nodeWithData(present) : node);
         try (BackupTargetAccess at = finder.open(guest)) {
             InPlace inPlace = new InPlace(site, guest, InPlace.Patience.USUAL);
@@ -65,7 +66,8 @@ public record ClusterRestore(
         RestoreSite site = site(guest, node);
         try (BackupTargetAccess at = finder.open(guest)) {
             String target = at.target().name();
-            if (!TargetFile.namesOn(new NodeFolder(site.node().volumes().getParent())).contains(target)) {
+            if (!TargetFile.namesOn(new NodeFolder(site.node().volumes().getParent()))
+                    .contains(target)) {
                 context.say("warning: node " + site.node().name() + " has no target " + target
                         + ", so backups cannot go on. Run './holdfast backup target set FILE'");
             }
@@ -101,12 +103,15 @@ public record ClusterRestore(
         TargetNode here = TargetNode.find(context.data(), named);
         RestoreCluster cluster =
                 new LoggedCluster(new StateReader(context.access()), context.operator(), new FirstStart(context, here));
-        return new RestoreSite(cluster, context.config(), here, context.progress(), BackupFiles.fetcher(context.progress()));
+        return new RestoreSite(
+                cluster, context.config(), here, context.progress(), BackupFiles.fetcher(context.progress()));
     }
 
     /** Null where this machine has one node only. */
     private String nodeWithData(GuestState present) throws IOException {
-        if (present == null || present.lastWriter() == null || !(context.config().reach() instanceof Net)) {
+        if (present == null
+                || present.lastWriter() == null
+                || !(context.config().reach() instanceof Net)) {
             return null;
         }
         for (String each : context.config().nodes()) {

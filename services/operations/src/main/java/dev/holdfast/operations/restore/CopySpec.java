@@ -109,7 +109,10 @@ final class CopySpec {
             card.forward()
                     .forEach((port, inside) ->
                             forward.put(movesPorts ? "" + freePortFor(Integer.parseInt(port)) : port, inside));
-            cards.add(card.toBuilder().set(MachineNetwork::forward, forward).set(MachineNetwork::mac, null).build());
+            cards.add(card.toBuilder()
+                    .set(MachineNetwork::forward, forward)
+                    .set(MachineNetwork::mac, null)
+                    .build());
         }
         return machine.with(MachineSpec::network, cards);
     }

@@ -77,7 +77,9 @@ public final class DisasterRestore {
             throw Failure.failed("backup %s of %s describes another guest, %s. Choose another with --backup ID"
                     .formatted(backup.shortId(), backup.guest(), saved.name()));
         }
-        AdaptedSpec fitted = site.fit(new AdaptedSpec(backedUpHere(saved).with(GuestSpec::requestedState, RequestedState.STARTED)), assignments);
+        AdaptedSpec fitted = site.fit(
+                new AdaptedSpec(backedUpHere(saved).with(GuestSpec::requestedState, RequestedState.STARTED)),
+                assignments);
         GuestState there = state.guests().get(saved.name());
         if (there == null) {
             site.requireFree(saved.name(), storageName, state);
@@ -89,7 +91,8 @@ public final class DisasterRestore {
                     there.spec(),
                     fitted.spec().nodes().allowed(),
                     fitted.spec().nodes().preferred());
-            fitted = new AdaptedSpec(mended.with(GuestSpec::requestedState, RequestedState.STARTED), fitted.notes()).set(assignments);
+            fitted = new AdaptedSpec(mended.with(GuestSpec::requestedState, RequestedState.STARTED), fitted.notes())
+                    .set(assignments);
         }
         List<String> missing = fitted.missingSecrets(file -> Files.exists(Path.of(file)));
         if (!missing.isEmpty()) {
@@ -103,9 +106,7 @@ public final class DisasterRestore {
 
     private GuestSpec backedUpHere(GuestSpec spec) {
         BackupPolicy policy = spec.backup();
-        return policy == null
-                ? spec
-                : spec.with(GuestSpec::backup, policy.with(BackupPolicy::to, target));
+        return policy == null ? spec : spec.with(GuestSpec::backup, policy.with(BackupPolicy::to, target));
     }
 
     /** The names of the other clusters whose guests would start here for the first time. It refuses if one of them still answers. */

@@ -40,7 +40,8 @@ public final class DisasterRestores {
     }
 
     /** The question gets the names of the old clusters, and throws unless they are gone. */
-    public DisasterRestores(DisasterRestore comeback, Results results, Chooser chooser, Consumer<List<String>> question) {
+    public DisasterRestores(
+            DisasterRestore comeback, Results results, Chooser chooser, Consumer<List<String>> question) {
         this.comeback = comeback;
         this.results = results;
         this.chooser = chooser;
@@ -85,7 +86,8 @@ public final class DisasterRestores {
         }
     }
 
-    private void carryOut(DisasterRestore.Plan plan, boolean check) throws BackupException, IOException, InterruptedException {
+    private void carryOut(DisasterRestore.Plan plan, boolean check)
+            throws BackupException, IOException, InterruptedException {
         results.restored(check ? comeback.planned(plan) : comeback.run(plan));
     }
 

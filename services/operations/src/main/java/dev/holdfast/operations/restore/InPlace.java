@@ -60,7 +60,7 @@ public final class InPlace {
     public Choice.Wish resuming(Choice.Wish wish) throws IOException {
         Optional<RestoreNote> note = unfinished().filter(_ -> wish.id() == null);
         note.ifPresent(_ -> site.say("Going on with the unfinished restore of " + name
-                        + ". To take another backup, name it with --backup ID."));
+                + ". To take another backup, name it with --backup ID."));
         return note.map(found -> new Choice.Wish(found.backup(), wish.before())).orElse(wish);
     }
 
@@ -243,7 +243,7 @@ public final class InPlace {
                     if (now.waiting() != null
                             && (seen[0] == null || !now.waiting().equals(seen[0].waiting()))) {
                         site.say(name + " is waiting: "
-                                        + PlainReason.of(now.waiting().reason()));
+                                + PlainReason.of(now.waiting().reason()));
                     }
                     seen[0] = now;
                     return condition.test(now);

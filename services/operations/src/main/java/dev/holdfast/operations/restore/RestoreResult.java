@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * @param node null if no node got it
  * @param notes those that were not about the choice of the backup
  */
-public record RestoreResult(Result result, Chosen backup, String guest, String node, String sentence, List<String> notes) {
+public record RestoreResult(
+        Result result, Chosen backup, String guest, String node, String sentence, List<String> notes) {
 
     /** The values of {@code result} in JSON, beside {@code exists} and {@code failed} for a guest that was not restored. */
     public enum Result {

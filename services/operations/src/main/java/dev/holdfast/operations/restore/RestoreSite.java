@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The node of this machine onto which guests are restored, and its cluster. */
-public record RestoreSite(RestoreCluster cluster, ClusterConfig config, TargetNode node, Consumer<String> progress, Fetcher fetcher) {
+public record RestoreSite(
+        RestoreCluster cluster, ClusterConfig config, TargetNode node, Consumer<String> progress, Fetcher fetcher) {
 
     /** Fills an empty folder with a backup's files, or throws. */
     @FunctionalInterface

@@ -63,8 +63,9 @@ public record ClusterCertificates(ClusterConfig config, Path data) {
     /** @throws Failure if the cluster was made without access control */
     public static ClusterConfig requireSecure(ClusterConfig config, Path data) {
         if (!config.secure()) {
-            throw Failure.badInput("the cluster in " + data + " has no access control, so it has no certificates or passwords. "
-                    + "Turn it on with './holdfast security enable'");
+            throw Failure.badInput(
+                    "the cluster in " + data + " has no access control, so it has no certificates or passwords. "
+                            + "Turn it on with './holdfast security enable'");
         }
         return config;
     }
@@ -89,7 +90,9 @@ public record ClusterCertificates(ClusterConfig config, Path data) {
             return;
         }
         try (Stream<Path> files = Files.list(folder)) {
-            files.filter(file -> file.toString().endsWith(".crt")).sorted().forEach(file -> add(rows, "", "user", file));
+            files.filter(file -> file.toString().endsWith(".crt"))
+                    .sorted()
+                    .forEach(file -> add(rows, "", "user", file));
         } catch (IOException unreadable) {
             throw Failure.failed(folder + " cannot be read: " + unreadable.getMessage(), unreadable);
         }
@@ -100,7 +103,8 @@ public record ClusterCertificates(ClusterConfig config, Path data) {
             return;
         }
         try {
-            AccessList list = AccessList.read(AccessList.beside(folder().secrets().authority()));
+            AccessList list =
+                    AccessList.read(AccessList.beside(folder().secrets().authority()));
             List<X509Certificate> found = Authority.certificates(file);
             for (X509Certificate each : node.isEmpty() ? found : found.subList(0, 1)) {
                 if (rows.stream().map(Row::certificate).noneMatch(each::equals)) {
@@ -130,7 +134,8 @@ public record ClusterCertificates(ClusterConfig config, Path data) {
         } catch (IOException failed) {
             throw cannotCreate("certificates", failed);
         }
-        return new Renewal(renewed, folders, config.reach() instanceof Net || runningHere().containsAll(renewed));
+        return new Renewal(
+                renewed, folders, config.reach() instanceof Net || runningHere().containsAll(renewed));
     }
 
     /** Writes a key and a client certificate of a shared user to a new file. */
@@ -139,7 +144,8 @@ public record ClusterCertificates(ClusterConfig config, Path data) {
             throw Failure.badInput("USER '" + user + "': must be one of " + String.join(", ", ClusterSecrets.USERS));
         }
         if (Files.exists(file)) {
-            throw Failure.badInput("--file " + file + ": the file already exists. Choose another name, or move it away");
+            throw Failure.badInput(
+                    "--file " + file + ": the file already exists. Choose another name, or move it away");
         }
         try {
             folder().secrets().issueUser(config, user, file, validFor(days));
@@ -152,7 +158,10 @@ public record ClusterCertificates(ClusterConfig config, Path data) {
     private List<String> unnamed() {
         List<String> here = runningHere();
         boolean isOneNodes = !(config.reach() instanceof Net) && here.size() == 1;
-        return isOneNodes && Files.exists(folder().node(here.getFirst()).secrets().issuer()) ? here : config.nodes();
+        return isOneNodes
+                        && Files.exists(folder().node(here.getFirst()).secrets().issuer())
+                ? here
+                : config.nodes();
     }
 
     private List<String> runningHere() {

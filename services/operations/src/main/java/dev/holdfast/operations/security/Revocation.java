@@ -28,13 +28,16 @@ public record Revocation(AccessLog log, String certificate) {
 
     private BigInteger serial() throws IOException {
         BigInteger serial = named();
-        if (Authority.certificates(log.files().secrets().authority()).stream().anyMatch(each -> each.getSerialNumber().equals(serial))) {
-            throw Failure.badInput(certificate + " is the certificate authority. Replace it with './holdfast security authority renew'");
+        if (Authority.certificates(log.files().secrets().authority()).stream()
+                .anyMatch(each -> each.getSerialNumber().equals(serial))) {
+            throw Failure.badInput(certificate
+                    + " is the certificate authority. Replace it with './holdfast security authority renew'");
         }
         Path own = log.files().secrets().administratorIdentity();
         if (Files.exists(own) && Authority.certificate(own).getSerialNumber().equals(serial)) {
-            throw Failure.badInput(certificate + " is the administrator's certificate in this folder. Create a new one with "
-                    + "'./holdfast security renew', then revoke " + serial.toString(16));
+            throw Failure.badInput(
+                    certificate + " is the administrator's certificate in this folder. Create a new one with "
+                            + "'./holdfast security renew', then revoke " + serial.toString(16));
         }
         return serial;
     }
@@ -43,8 +46,9 @@ public record Revocation(AccessLog log, String certificate) {
         if (Files.isRegularFile(Path.of(certificate))) {
             X509Certificate read = Authority.certificate(Path.of(certificate));
             NodeCertificate.of(read).ifPresent(ofNode -> {
-                throw Failure.badInput(certificate + " belongs to node " + ofNode.node() + ", which issues its own certificates. "
-                        + "To revoke all of them, use --node " + ofNode.node());
+                throw Failure.badInput(
+                        certificate + " belongs to node " + ofNode.node() + ", which issues its own certificates. "
+                                + "To revoke all of them, use --node " + ofNode.node());
             });
             return read.getSerialNumber();
         }

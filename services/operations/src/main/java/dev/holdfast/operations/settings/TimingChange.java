@@ -48,12 +48,15 @@ public record TimingChange(OperationContext context) {
         } catch (IllegalArgumentException impossible) {
             return new Proposal(present, null, impossible.getMessage());
         }
-        ClusterSettings next = present.next(base == null ? present.version() : base, asked, context.who(), context.why())
+        ClusterSettings next = present.next(
+                        base == null ? present.version() : base, asked, context.who(), context.why())
                 .withGap(asked.isQuick() ? measured : null);
         String refusal = refusalOf(next);
         if (refusal == null && asked.isQuick()) {
             context.say("profile quick: " + measured.words()
-                    + (measured.losses() < MeasuredGap.ENOUGH ? ". Measure it with './holdfast settings rehearse'" : ""));
+                    + (measured.losses() < MeasuredGap.ENOUGH
+                            ? ". Measure it with './holdfast settings rehearse'"
+                            : ""));
         }
         return new Proposal(present, next, refusal);
     }
@@ -72,7 +75,8 @@ public record TimingChange(OperationContext context) {
         List<String> notYet = new SettingsReader(context.access()).notYet(version);
         String refusal = null;
         if (proposal.next().version() != version + 1) {
-            refusal = "version " + version + " is in force, not " + (proposal.next().version() - 1);
+            refusal = "version " + version + " is in force, not "
+                    + (proposal.next().version() - 1);
         } else if (!notYet.isEmpty()) {
             refusal = String.join(", ", notYet) + " do not run version " + version + " yet. Try again later";
         }
@@ -87,9 +91,10 @@ public record TimingChange(OperationContext context) {
     public void awaitNodes(Proposal proposal) {
         long version = proposal.next().version();
         List<String> behind = SettingsRollout.await(context, version);
-        context.say(behind.isEmpty()
-                ? "every live node runs version " + version
-                : String.join(", ", behind) + " do not run version " + version
-                        + " yet. Until they do, fencing uses the timing in their own heartbeats");
+        context.say(
+                behind.isEmpty()
+                        ? "every live node runs version " + version
+                        : String.join(", ", behind) + " do not run version " + version
+                                + " yet. Until they do, fencing uses the timing in their own heartbeats");
     }
 }

@@ -10,6 +10,7 @@ public final class BundleContents {
 
     public static final String FILE = "contents.txt";
 
+    /** A part that could not be collected. */
     public record Missing(String part, String why) {}
 
     private final Secrets secrets;

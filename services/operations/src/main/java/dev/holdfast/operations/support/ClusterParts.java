@@ -104,7 +104,8 @@ public final class ClusterParts {
         }
     }
 
-    private void addJournal(SupportZip bundle, Future<CommandOutput> export, Path file, Instant since) throws IOException {
+    private void addJournal(SupportZip bundle, Future<CommandOutput> export, Path file, Instant since)
+            throws IOException {
         if (resultOf(JournalSlice.FILE, export).isEmpty()) {
             return;
         }

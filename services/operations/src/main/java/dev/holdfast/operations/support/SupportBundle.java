@@ -37,7 +37,8 @@ public record SupportBundle(
         Consumer<String> progress) {
 
     /** The lines of the version, the journal since when, which logs, and how long to wait for the cluster. */
-    public record Scope(List<String> version, Instant now, Instant since, LocalFiles.Selection logs, Duration timeout) {}
+    public record Scope(
+            List<String> version, Instant now, Instant since, LocalFiles.Selection logs, Duration timeout) {}
 
     /** The size of the file, and the parts that it lacks. */
     public record Result(long bytes, List<BundleContents.Missing> missing) {}
@@ -47,7 +48,8 @@ public record SupportBundle(
         Optional<ClusterConfig> cluster = readConfig();
         Secrets secrets = new Secrets();
         SecretSources.ofMachine(folder, System.getenv()).forEach(secrets::add);
-        cluster.flatMap(ClusterConfig::registryUrl).ifPresent(url -> SecretSources.of(url).forEach(secrets::add));
+        cluster.flatMap(ClusterConfig::registryUrl)
+                .ifPresent(url -> SecretSources.of(url).forEach(secrets::add));
         BundleContents contents = new BundleContents(secrets);
         describe(contents, cluster, scope);
         try (SupportZip bundle = new SupportZip(target, replace, contents)) {
@@ -100,7 +102,10 @@ public record SupportBundle(
 
     private List<GuestSpec> specifications() {
         try (ClusterAccess access = connect.get()) {
-            return new StateReader(access).stateOrEmpty().guests().values().stream().map(GuestState::spec).toList();
+            return new StateReader(access)
+                    .stateOrEmpty().guests().values().stream()
+                            .map(GuestState::spec)
+                            .toList();
         }
     }
 }

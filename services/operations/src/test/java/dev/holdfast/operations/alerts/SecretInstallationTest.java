@@ -60,7 +60,8 @@ class SecretInstallationTest {
         Path cluster = write(
                 "cluster.yaml",
                 "name: clinic\nclusterId: AAAAAAAAAAAAAAAAAAAAAA\nnodes: [a, b, c]\nprofile: default\n" + reach);
-        return SecretInstallation.of(write("new.yaml", receivers), ConfigFile.readCluster(cluster), new ClusterFolder(data));
+        return SecretInstallation.of(
+                write("new.yaml", receivers), ConfigFile.readCluster(cluster), new ClusterFolder(data));
     }
 
     private Path write(String name, String text) throws IOException {

@@ -38,12 +38,15 @@ class KnownBackupsTest {
         GuestSpec spec =
                 ((GuestSpecReading.Accepted) GuestSpecFile.read(Path.of("../../infra/examples/guest.yaml"))).spec();
         decide(new GuestEvent.GuestDeclared(
-                "db", spec.with(GuestSpec::backup, BackupPolicy.builder()
-                        .set(BackupPolicy::to, "vault")
-                        .set(BackupPolicy::every, Duration.ofDays(1))
-                        .set(BackupPolicy::keep, keep)
-                        .set(BackupPolicy::prove, null)
-                        .build())));
+                "db",
+                spec.with(
+                        GuestSpec::backup,
+                        BackupPolicy.builder()
+                                .set(BackupPolicy::to, "vault")
+                                .set(BackupPolicy::every, Duration.ofDays(1))
+                                .set(BackupPolicy::keep, keep)
+                                .set(BackupPolicy::prove, null)
+                                .build())));
         backUp("db", "untried");
         backUp("db", "good", Verdict.PROVEN, Verdict.NOT_PROVEN);
         backUp("db", "rotten", Verdict.PROVEN, Verdict.FAILED);

@@ -34,7 +34,8 @@ class NextStartTest {
     void everyKeyHasOneAnswer() {
         assertThat(GuestKey.all())
                 .hasSizeGreaterThan(70)
-                .allSatisfy(key -> assertThat(NextStart.FIELDS).containsEntry(key.path(), key.properties().takesEffect()));
+                .allSatisfy(key -> assertThat(NextStart.FIELDS)
+                        .containsEntry(key.path(), key.properties().takesEffect()));
     }
 
     @Test

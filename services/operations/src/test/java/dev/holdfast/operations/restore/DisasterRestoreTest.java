@@ -115,11 +115,11 @@ class DisasterRestoreTest {
                 "name: lab\ncommand: [/bin/lab]\nport: 80\nprobe: {kind: tcp}\nenvironment: {P: 'secret-file:" + folder
                         + "/none'}");
 
-        List<String> failed = comebacks(true, Map.of("shop", SHOP, "lab", lab)).all(List.of("lab", "shop"), NEWEST, false);
+        List<String> failed =
+                comebacks(true, Map.of("shop", SHOP, "lab", lab)).all(List.of("lab", "shop"), NEWEST, false);
 
         assertThat(failed).containsExactly("lab");
-        assertThat(cluster.said.toString())
-                .contains("lab reads passwords from " + folder + "/none", "lab FAILED");
+        assertThat(cluster.said.toString()).contains("lab reads passwords from " + folder + "/none", "lab FAILED");
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
     }
 

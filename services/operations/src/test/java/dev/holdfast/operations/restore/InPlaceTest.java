@@ -102,7 +102,10 @@ class InPlaceTest {
         cluster.atChange = () -> {};
         try (Staging staging = new Staging(cluster.node, "shop")) {
             staging.stage(
-                    RestoreNote.Purpose.REPLACE, "other", null, into -> Files.writeString(into.resolve("row"), "other"));
+                    RestoreNote.Purpose.REPLACE,
+                    "other",
+                    null,
+                    into -> Files.writeString(into.resolve("row"), "other"));
         }
 
         cluster.declare(SHOP);

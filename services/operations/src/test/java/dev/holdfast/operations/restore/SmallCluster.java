@@ -28,10 +28,7 @@ import dev.holdfast.spec.GuestSpecReading;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.volume.VolumeDriver;
-import dev.holdfast.view.output.OutputFormat;
-import dev.holdfast.view.output.Screen;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -126,10 +123,6 @@ public final class SmallCluster implements RestoreCluster {
 
     void say(String sentence) {
         said.append(sentence).append('\n');
-    }
-
-    Screen screen() {
-        return new Screen(new PrintWriter(said), new PrintWriter(said), OutputFormat.TEXT);
     }
 
     /** Each backup holds the file {@code row} with its id. */

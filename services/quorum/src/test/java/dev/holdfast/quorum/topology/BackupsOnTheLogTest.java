@@ -41,12 +41,11 @@ class BackupsOnTheLogTest {
 
     private static final SchemaCatalogue CATALOGUE = SchemaCatalogue.load();
     private static final Codecs NEWEST = Codecs.derivingIds();
-    private static final BackupPolicy DAILY =
-            BackupPolicy.builder()
-                    .set(BackupPolicy::to, "vault")
-                    .set(BackupPolicy::every, Duration.ofDays(1))
-                    .set(BackupPolicy::prove, Duration.ofDays(7))
-                    .build();
+    private static final BackupPolicy DAILY = BackupPolicy.builder()
+            .set(BackupPolicy::to, "vault")
+            .set(BackupPolicy::every, Duration.ofDays(1))
+            .set(BackupPolicy::prove, Duration.ofDays(7))
+            .build();
     private static final String ID = "ab".repeat(32);
 
     @Test

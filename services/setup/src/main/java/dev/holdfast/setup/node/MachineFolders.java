@@ -29,8 +29,14 @@ public final class MachineFolders {
         refuseLoopbackBesideOthers(addresses);
         try {
             String id = Uuid.randomUuid().toString();
-            ClusterConfig config = new ClusterConfig(cluster.name(), id, new Addresses(addresses), cluster.nodes(),
-                    cluster.profile(), cluster.registryUrl(), cluster.dataset());
+            ClusterConfig config = new ClusterConfig(
+                    cluster.name(),
+                    id,
+                    new Addresses(addresses),
+                    cluster.nodes(),
+                    cluster.profile(),
+                    cluster.registryUrl(),
+                    cluster.dataset());
             ClusterConfig whole = config.secured(cluster.secure()).inDomain(domain);
             Files.createDirectories(folder.root());
             return new ClusterInit(folder).create(whole);
@@ -42,11 +48,13 @@ public final class MachineFolders {
     }
 
     private static void refuseLoopbackBesideOthers(Map<String, String> byNode) {
-        boolean someAreElsewhere = byNode.values().stream().anyMatch(address -> Addresses.isLiteral(address) && !address.startsWith("127."));
+        boolean someAreElsewhere = byNode.values().stream()
+                .anyMatch(address -> Addresses.isLiteral(address) && !address.startsWith("127."));
         byNode.forEach((node, address) -> {
-            if (someAreElsewhere && (address.equals("localhost") || Addresses.isLiteral(address) && address.startsWith("127."))) {
-                throw Failure.badInput("--address '" + node + "=" + address + "': no other machine reaches a loopback address. "
-                        + "Give the address that they use");
+            if (someAreElsewhere
+                    && (address.equals("localhost") || Addresses.isLiteral(address) && address.startsWith("127."))) {
+                throw Failure.badInput("--address '" + node + "=" + address
+                        + "': no other machine reaches a loopback address. " + "Give the address that they use");
             }
         });
     }

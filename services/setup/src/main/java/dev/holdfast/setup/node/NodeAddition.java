@@ -35,9 +35,11 @@ public record NodeAddition(ClusterConfig config, String node, String address) {
         }
         boolean ownMachines = !(config.reach() instanceof Net);
         if (ownMachines != (address != null)) {
-            throw Failure.badInput(ownMachines
-                    ? "--address is missing: the nodes of this cluster run on separate machines"
-                    : "--address " + address + ": all nodes of this cluster are on this host. Leave the option out");
+            throw Failure.badInput(
+                    ownMachines
+                            ? "--address is missing: the nodes of this cluster run on separate machines"
+                            : "--address " + address
+                                    + ": all nodes of this cluster are on this host. Leave the option out");
         }
     }
 
@@ -55,10 +57,12 @@ public record NodeAddition(ClusterConfig config, String node, String address) {
         }
         String answer = "it is a node already";
         if (known.isEmpty()) {
-            List<NonVoter> all = Stream.concat(present.nonVoters().stream(), Stream.of(added)).toList();
+            List<NonVoter> all = Stream.concat(present.nonVoters().stream(), Stream.of(added))
+                    .toList();
             ClusterSettings wanted = present.next(all, context.who(), context.why());
             if (config.secure()) {
-                wanted = wanted.withKey(node, SigningKeys.renewed(context.folder().secrets(), node));
+                wanted = wanted.withKey(
+                        node, SigningKeys.renewed(context.folder().secrets(), node));
             }
             answer = context.operator().change(wanted).orRefused().text();
             context.say(answer);
@@ -70,12 +74,14 @@ public record NodeAddition(ClusterConfig config, String node, String address) {
     static String howToStart(ClusterConfig config, String node, Path folder, String address) {
         return config.reach() instanceof Net
                 ? "./holdfast node start " + node
-                : "move " + folder + " to the machine " + address + " and run there: ./holdfast node run FOLDER/" + node;
+                : "move " + folder + " to the machine " + address + " and run there: ./holdfast node run FOLDER/"
+                        + node;
     }
 
     private NonVoter nonVoter(ClusterSettings present) {
         List<NonVoter> others = present.nonVoters();
-        int greatest = others.isEmpty() ? present.voters().size() : others.getLast().id();
+        int greatest =
+                others.isEmpty() ? present.voters().size() : others.getLast().id();
         try {
             return new NonVoter(node, greatest + 1, address == null ? null : MachineAddress.of(node, address, config));
         } catch (IllegalArgumentException invalid) {

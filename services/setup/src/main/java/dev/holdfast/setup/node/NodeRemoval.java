@@ -42,7 +42,9 @@ public record NodeRemoval(Path data, ClusterConfig config, String node) {
         String answer = "the log knew it no more";
         if (present.nonVoter(node).isPresent()) {
             weigh.accept(Plan.remove(node));
-            List<NonVoter> others = present.nonVoters().stream().filter(other -> !other.name().equals(node)).toList();
+            List<NonVoter> others = present.nonVoters().stream()
+                    .filter(other -> !other.name().equals(node))
+                    .toList();
             ClusterSettings next = present.next(others, context.who(), context.why());
             answer = context.operator().change(next).orRefused().text();
             context.say(answer);
@@ -56,7 +58,8 @@ public record NodeRemoval(Path data, ClusterConfig config, String node) {
     /** An operator may remove a node, but only the administrator changes the access list. */
     private void shutOut(OperationContext context) {
         if (!ClusterAccess.mayAdminister(config, context.folder())) {
-            context.say("Its certificates stay valid until the administrator runs: ./holdfast security revoke --node " + node);
+            context.say("Its certificates stay valid until the administrator runs: ./holdfast security revoke --node "
+                    + node);
             return;
         }
         try (ClusterAccess access = ClusterAccess.asAdministrator(config, context.folder())) {

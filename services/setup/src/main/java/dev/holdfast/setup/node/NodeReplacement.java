@@ -62,11 +62,12 @@ public record NodeReplacement(Path data, ClusterConfig config, String node) {
     private void nameKey(OperationContext context) {
         ClusterSettings present = new SettingsReader(context.access()).inForce();
         String key = SigningKeys.renewed(context.folder().secrets(), node);
-        Operator.Answer answer = context.operator().change(
-                present.next(present.version(), present.timing(), context.who(), context.why()).withKey(node, key));
+        Operator.Answer answer = context.operator()
+                .change(present.next(present.version(), present.timing(), context.who(), context.why())
+                        .withKey(node, key));
         if (!answer.accepted()) {
-            throw Failure.failed("the new machine is recorded, but its key is not: " + answer.text()
-                    + ". Run 'node replace' again");
+            throw Failure.failed(
+                    "the new machine is recorded, but its key is not: " + answer.text() + ". Run 'node replace' again");
         }
         context.say(answer.text());
     }
@@ -74,14 +75,20 @@ public record NodeReplacement(Path data, ClusterConfig config, String node) {
     /** The disk that is lost has no vote among the brokers' controllers any more; the new one's asks for its own. */
     private static void takeVote(ClusterAccess access, int id) {
         try {
-            for (QuorumInfo.ReplicaState voter : access.admin().describeMetadataQuorum().quorumInfo().get().voters()) {
+            for (QuorumInfo.ReplicaState voter :
+                    access.admin().describeMetadataQuorum().quorumInfo().get().voters()) {
                 if (voter.replicaId() == id) {
-                    access.admin().removeRaftVoter(id, voter.replicaDirectoryId()).all().get();
+                    access.admin()
+                            .removeRaftVoter(id, voter.replicaDirectoryId())
+                            .all()
+                            .get();
                 }
             }
         } catch (ExecutionException | KafkaException failed) {
-            throw Failure.failed("the new machine is recorded, but the brokers could not remove the old one from their quorum: "
-                    + failed.getMessage() + ". Run 'node replace' again", failed);
+            throw Failure.failed(
+                    "the new machine is recorded, but the brokers could not remove the old one from their quorum: "
+                            + failed.getMessage() + ". Run 'node replace' again",
+                    failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted. Run 'node replace' again");

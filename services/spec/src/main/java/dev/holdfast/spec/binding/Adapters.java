@@ -76,20 +76,36 @@ final class Adapters {
                 if (section.isRefused("machine")) {
                     section.markRefused("command");
                 }
-                setIf(values.get("machine") != null && section.lacks("stopGrace"), values, "stopGrace", GuestSpec.MACHINE_STOP_GRACE);
+                setIf(
+                        values.get("machine") != null && section.lacks("stopGrace"),
+                        values,
+                        "stopGrace",
+                        GuestSpec.MACHINE_STOP_GRACE);
             }
             case "MachineSpec" -> {
                 if (section.lacks("memory")) {
                     section.refuse("memory", null, "must be given, for example 2GiB");
                 }
                 // A machine that is emulated has no processor of its node to be given.
-                setIf(values.get("accelerator") != MachineSpec.Accelerator.KVM && section.lacks("cpu"), values, "cpu", "max");
+                setIf(
+                        values.get("accelerator") != MachineSpec.Accelerator.KVM && section.lacks("cpu"),
+                        values,
+                        "cpu",
+                        "max");
             }
             // A drive for discs is seen by every installer on SATA alone.
             case "MachineDisk" ->
-                setIf(values.get("kind") == MachineDisk.Kind.CDROM && section.lacks("bus"), values, "bus", MachineDisk.Bus.SATA);
+                setIf(
+                        values.get("kind") == MachineDisk.Kind.CDROM && section.lacks("bus"),
+                        values,
+                        "bus",
+                        MachineDisk.Bus.SATA);
             case "ReplicationPolicy" ->
-                setIf(values.get("hook") != null || FreezeHook.DEFAULT_TIMEOUT.equals(values.get("hookTimeout")), values, "hookTimeout", null);
+                setIf(
+                        values.get("hook") != null || FreezeHook.DEFAULT_TIMEOUT.equals(values.get("hookTimeout")),
+                        values,
+                        "hookTimeout",
+                        null);
             case "BackupPolicy" -> section.require("to", "name the target, for example 'to: vault'");
             default -> {
                 return isPresent(type, section, values);
@@ -109,7 +125,8 @@ final class Adapters {
         return switch (type.getSimpleName()) {
             case "RunAs" -> hasUser(section, values);
             case "GuestNetwork" -> hasNetwork(section, (String) values.get("interfaceName"));
-            case "FreezeHook" -> !List.of().equals(values.get("freeze")) || !List.of().equals(values.get("thaw"));
+            case "FreezeHook" ->
+                !List.of().equals(values.get("freeze")) || !List.of().equals(values.get("thaw"));
             case "ResourceLimits" ->
                 RecordYaml.fields(type).stream().anyMatch(it -> !Objects.equals(values.get(it.name()), it.otherwise()));
             default -> true;
@@ -173,7 +190,9 @@ final class Adapters {
     private static Object milliCpus(YamlSection guest, String key, Object otherwise) {
         String text = guest.text(key, null);
         try {
-            return text == null ? otherwise : (Object) new BigDecimal(text).movePointRight(MILLI).intValueExact();
+            return text == null
+                    ? otherwise
+                    : (Object) new BigDecimal(text).movePointRight(MILLI).intValueExact();
         } catch (ArithmeticException | NumberFormatException notANumber) {
             guest.refuse(key, text, "must be a number of processors, for example 2 or 0.5");
             return otherwise;
@@ -181,7 +200,9 @@ final class Adapters {
     }
 
     private static Object cpus(Object milliCpus) {
-        return BigDecimal.valueOf((Integer) milliCpus, MILLI).stripTrailingZeros().toPlainString();
+        return BigDecimal.valueOf((Integer) milliCpus, MILLI)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /** What stands on the log is asked all the same: only a file is refused. */
@@ -210,7 +231,9 @@ final class Adapters {
         }
         if (BackupCalendar.zoneOf(zone).isEmpty()) {
             backup.refuse(
-                    key, zone, "must be a time zone, such as Europe/Berlin or UTC; 'timedatectl list-timezones' lists them");
+                    key,
+                    zone,
+                    "must be a time zone, such as Europe/Berlin or UTC; 'timedatectl list-timezones' lists them");
         }
         return zone;
     }
@@ -219,7 +242,8 @@ final class Adapters {
     private static Object period(YamlSection keep, String key, Object otherwise) {
         Duration period = days(keep, key, otherwise);
         if (period.isPositive() && period.toDays() < 1) {
-            keep.refuse(key, keep.text(key, ""), "must be 0d or at least a day; m means minutes, so write a year as 365d");
+            keep.refuse(
+                    key, keep.text(key, ""), "must be 0d or at least a day; m means minutes, so write a year as 365d");
         }
         return period;
     }
@@ -233,12 +257,15 @@ final class Adapters {
         String text = written.strip().toLowerCase(Locale.ROOT);
         Matcher days = DAYS_OR_WEEKS.matcher(text);
         if (days.matches()) {
-            return Duration.ofDays(Long.parseLong(days.group(1)) * (days.group(2).equals("w") ? 7 : 1));
+            return Duration.ofDays(
+                    Long.parseLong(days.group(1)) * (days.group(2).equals("w") ? 7 : 1));
         }
         // A capital M may mean months.
         return DurationText.parse(written.endsWith("M") ? written : text).orElseGet(() -> {
             section.refuse(
-                    key, written, "must be a whole number and a unit, s, m (minutes), h, d or w, for example 24h or 14d");
+                    key,
+                    written,
+                    "must be a whole number and a unit, s, m (minutes), h, d or w, for example 24h or 14d");
             return (Duration) otherwise;
         });
     }

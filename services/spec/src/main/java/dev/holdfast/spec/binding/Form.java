@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  * @param writer gives what is written for a value; null for nothing
  * @param records the records that the value can be, or is a list of
  */
-public record Form(
-        String name, Reader reader, UnaryOperator<Object> writer, List<Class<? extends Record>> records) {
+public record Form(String name, Reader reader, UnaryOperator<Object> writer, List<Class<? extends Record>> records) {
 
     /** Reads one field. What is wrong with it goes to the section's problems. */
     public interface Reader {
@@ -130,7 +129,8 @@ public record Form(
     private static Form mapping(Reader entry) {
         Reader reader = (section, key, _) -> {
             Map<String, Object> values = new LinkedHashMap<>();
-            section.section(key).ifPresent(in -> in.names().forEach(name -> values.put(name, entry.read(in, name, null))));
+            section.section(key)
+                    .ifPresent(in -> in.names().forEach(name -> values.put(name, entry.read(in, name, null))));
             return values;
         };
         return new Form("mapping", given(reader), value -> new LinkedHashMap<>((Map<?, ?>) value), List.of());
@@ -155,7 +155,10 @@ public record Form(
             return entries;
         };
         return new Form(
-                "list of sections", reader, value -> ((List<?>) value).stream().map(Form::fields).toList(), List.of(type));
+                "list of sections",
+                reader,
+                value -> ((List<?>) value).stream().map(Form::fields).toList(),
+                List.of(type));
     }
 
     private static Object fields(Object value) {

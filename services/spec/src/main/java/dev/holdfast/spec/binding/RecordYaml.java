@@ -87,7 +87,9 @@ public final class RecordYaml {
         }
         // Without a kind nobody can say which fields are too many.
         section.refuse(
-                KIND, kind, "must be " + String.join(", ", kinds.subList(0, kinds.size() - 1)) + " or " + kinds.getLast());
+                KIND,
+                kind,
+                "must be " + String.join(", ", kinds.subList(0, kinds.size() - 1)) + " or " + kinds.getLast());
         section.markRefused("");
         return null;
     }
@@ -112,7 +114,8 @@ public final class RecordYaml {
     private static Field field(RecordComponent component, Object otherwise) {
         String name = component.getDeclaringRecord().getSimpleName() + "." + component.getName();
         String key = Adapters.KEYS.getOrDefault(name, component.getName().replaceFirst("Bytes$", ""));
-        Form form = key.isEmpty() ? Form.inline(component.getType().asSubclass(Record.class)) : Adapters.FORMS.get(name);
+        Form form =
+                key.isEmpty() ? Form.inline(component.getType().asSubclass(Record.class)) : Adapters.FORMS.get(name);
         return new Field(
                 component,
                 key,

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 final class WrittenOrder {
 
     /** One with a question mark is left out while it has its default. */
-    private static final Map<String, List<String>> BY_RECORD = """
+    private static final Map<String, List<String>> BY_RECORD =
+            """
             GuestSpec name command? machine runAs limits environment volume address network port probe restart \
             replication maxDataLoss requestedState nodes stopGrace drill backup
             Tcp timing
@@ -31,10 +32,7 @@ final class WrittenOrder {
             MachineNetwork bridge forward? mac model
             BackupPolicy to every at zone keep prove
             BackupKeep daily weekly monthly
-            """
-            .lines()
-            .map(line -> List.of(line.split(" ")))
-            .collect(Collectors.toMap(List::getFirst, words -> words));
+            """.lines().map(line -> List.of(line.split(" "))).collect(Collectors.toMap(List::getFirst, words -> words));
 
     private WrittenOrder() {}
 

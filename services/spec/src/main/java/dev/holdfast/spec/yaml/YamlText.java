@@ -38,7 +38,8 @@ public final class YamlText {
         try {
             return new Load(settings).loadFromString(text);
         } catch (YamlEngineException malformed) {
-            throw new IllegalArgumentException(malformed.getMessage().lines().findFirst().orElse("not YAML"), malformed);
+            throw new IllegalArgumentException(
+                    malformed.getMessage().lines().findFirst().orElse("not YAML"), malformed);
         }
     }
 

@@ -16,8 +16,12 @@ public final class WhyFields {
         Told main = explanation.decision();
         Fields fields = Fields.of("subject", explanation.subject());
         if (main == null) {
-            fields.and("decision", null).and("rule", null).and("decisionOffset", null).and("profile", null)
-                    .and("tMs", null).and("evidence", List.of());
+            fields.and("decision", null)
+                    .and("rule", null)
+                    .and("decisionOffset", null)
+                    .and("profile", null)
+                    .and("tMs", null)
+                    .and("evidence", List.of());
         } else {
             fields.and("decision", main.decision().event().summary())
                     .and("type", main.decision().event().getClass().getSimpleName())
@@ -29,10 +33,18 @@ public final class WhyFields {
                     .and("input", main.decision().cause().input().toString())
                     .and("profile", main.profile())
                     .and("tMs", main.needed())
-                    .and("evidence", main.decision().cause().evidence().stream().map(WhyFields::evidence).toList());
+                    .and(
+                            "evidence",
+                            main.decision().cause().evidence().stream()
+                                    .map(WhyFields::evidence)
+                                    .toList());
         }
-        return fields.and("refused", explanation.refused().stream().map(WhyFields::fields).toList())
-                .and("chain", explanation.chain().stream().map(WhyFields::fields).toList())
+        return fields.and(
+                        "refused",
+                        explanation.refused().stream().map(WhyFields::fields).toList())
+                .and(
+                        "chain",
+                        explanation.chain().stream().map(WhyFields::fields).toList())
                 .and("powerCut", CutFacts.of(explanation).map(CutFacts::fields).orElse(null))
                 .and("standing", explanation.standing());
     }
@@ -46,7 +58,9 @@ public final class WhyFields {
     }
 
     private static Fields fields(WhyNot.Refusal refusal) {
-        return Fields.of("node", refusal.node()).and("rule", refusal.rule().name()).and("reason", refusal.reason());
+        return Fields.of("node", refusal.node())
+                .and("rule", refusal.rule().name())
+                .and("reason", refusal.reason());
     }
 
     private static Fields fields(Told told) {

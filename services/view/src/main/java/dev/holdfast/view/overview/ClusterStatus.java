@@ -24,14 +24,15 @@ public record ClusterStatus(Overview overview, List<Notice> notices) {
         // Meanwhile: a machine that is off is waited for.
         FutureTask<List<SlowDisk>> disks = new FutureTask<>(() -> SlowDisks.of(config));
         Thread.ofVirtual().start(disks);
-        CompletableFuture<List<Notice>> notices =
-                CompletableFuture.supplyAsync(() -> isShort ? List.of() : Notice.of(config), Thread::startVirtualThread);
+        CompletableFuture<List<Notice>> notices = CompletableFuture.supplyAsync(
+                () -> isShort ? List.of() : Notice.of(config), Thread::startVirtualThread);
         CompletableFuture<List<Finding>> certificates = CompletableFuture.supplyAsync(
                 () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()),
                 Thread::startVirtualThread);
         try (ClusterAccess access = connect.get()) {
             Overview overview = OverviewReader.read(access, !isShort);
-            List<Finding> reported = Stream.concat(found(disks).stream(), certificates.join().stream()).toList();
+            List<Finding> reported = Stream.concat(found(disks).stream(), certificates.join().stream())
+                    .toList();
             return new ClusterStatus(overview.reporting(reported), notices.join());
         }
     }
@@ -40,7 +41,10 @@ public record ClusterStatus(Overview overview, List<Notice> notices) {
         try {
             return disks.get().stream().map(SlowDisk::finding).toList();
         } catch (ExecutionException failed) {
-            throw Failure.failed("cannot ask the nodes about their disks: " + failed.getCause().getMessage(), failed);
+            throw Failure.failed(
+                    "cannot ask the nodes about their disks: "
+                            + failed.getCause().getMessage(),
+                    failed);
         } catch (InterruptedException ending) {
             throw Failure.interrupted();
         }

@@ -20,12 +20,18 @@ public final class StatusFields {
                 .toList();
         return backups.withTargets(Fields.of("cluster", backups.withSummary(ClusterLines.fields(cluster, overview)))
                 .and("notices", notices.stream().map(Notice::fields).toList())
-                .and("nodes", overview.nodes().stream().map(node -> NodeLines.fields(overview, node)).toList())
+                .and(
+                        "nodes",
+                        overview.nodes().stream()
+                                .map(node -> NodeLines.fields(overview, node))
+                                .toList())
                 .and("guests", guests));
     }
 
     /** Null for a guest that does not run, and for data that is old. */
     private static Fields of(Protection protection) {
-        return protection == null ? null : Fields.of("ready", protection.isReady()).and("says", protection.says());
+        return protection == null
+                ? null
+                : Fields.of("ready", protection.isReady()).and("says", protection.says());
     }
 }

@@ -54,7 +54,10 @@ class BackupLinesTest {
 
     @Test
     void theAgeOfABackupNeverStandsWithoutItsProof() {
-        BackupPolicy off = DAILY.toBuilder().set(BackupPolicy::to, "vault").set(BackupPolicy::prove, null).build();
+        BackupPolicy off = DAILY.toBuilder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::prove, null)
+                .build();
 
         assertThat(guest(DAILY, proofs(PASSED, null)).summary()).isEqualTo("backup 14 h old, proven 3 days ago");
         assertThat(guest(DAILY, proofs(null, proof(NOT_PROVEN, 4, 4, "busy"))).summary())

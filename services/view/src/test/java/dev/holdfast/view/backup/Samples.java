@@ -23,12 +23,11 @@ import java.util.List;
 /** Decisions about backups, on the days of 2026. */
 final class Samples {
 
-    static final BackupPolicy DAILY =
-            BackupPolicy.builder()
-                    .set(BackupPolicy::to, "vault")
-                    .set(BackupPolicy::every, Duration.ofDays(1))
-                    .set(BackupPolicy::prove, Duration.ofDays(7))
-                    .build();
+    static final BackupPolicy DAILY = BackupPolicy.builder()
+            .set(BackupPolicy::to, "vault")
+            .set(BackupPolicy::every, Duration.ofDays(1))
+            .set(BackupPolicy::prove, Duration.ofDays(7))
+            .build();
     static final long MIB = 1 << 20;
 
     private final List<Event> events = new ArrayList<>();

@@ -98,16 +98,22 @@ final class Situation {
     CostFacts asMachines(Map<String, Integer> gibibytes) {
         MachineSpec machine = MachineSpec.builder()
                 .set(MachineSpec::memoryBytes, 4 * GIB)
-                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .set(
+                        MachineSpec::disks,
+                        List.of(MachineDisk.builder()
+                                .set(MachineDisk::file, "system.raw")
+                                .build()))
                 .build();
         ClusterState state = withMemory(run.state(), gibibytes);
         for (GuestState guest : state.guests().values()) {
             state = Fold.apply(
                     state,
-                    new GuestEvent.GuestDeclared(guest.name(), guest.spec().toBuilder()
-                            .set(GuestSpec::command, List.of())
-                            .set(GuestSpec::machine, machine)
-                            .build()));
+                    new GuestEvent.GuestDeclared(
+                            guest.name(),
+                            guest.spec().toBuilder()
+                                    .set(GuestSpec::command, List.of())
+                                    .set(GuestSpec::machine, machine)
+                                    .build()));
         }
         return facts(state);
     }

@@ -152,7 +152,8 @@ public final class AlertWords {
         return present.getFirst().says();
     }
 
-    static AlertMessage message(ClusterState state, AlertMessage.Kind kind, List<Trouble> about, AlertConditions symptoms) {
+    static AlertMessage message(
+            ClusterState state, AlertMessage.Kind kind, List<Trouble> about, AlertConditions symptoms) {
         List<Trouble> troubles = about.stream()
                 .sorted(Comparator.comparing(trouble -> trouble.id().kind()))
                 .toList();

@@ -180,7 +180,8 @@ final class FenceTests {
         if (node.isOfMachineBefore(test.incarnation())) {
             end(false, "the machine of " + name + " was replaced during the test");
         } else if (node.incarnation().boot() > test.incarnation().boot()) {
-            LevelVerification.judge(turn, name, level, LevelProof.TEST, "a test cut the power of " + name + " by it", false);
+            LevelVerification.judge(
+                    turn, name, level, LevelProof.TEST, "a test cut the power of " + name + " by it", false);
             end(true, level.name() + " of " + name + " is tested and used from now on");
         } else if (node.isLive()) {
             String reason = name + " fell silent but did not boot again: does " + level.device() + " feed its network?";

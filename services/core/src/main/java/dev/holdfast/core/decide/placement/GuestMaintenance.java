@@ -54,8 +54,8 @@ public final class GuestMaintenance {
         if (maintenance.silent()) {
             Duration within = guest.spec().probe().timing().startWithin();
             turn.decide(Rule.OPERATOR, begun(guest, command, within));
-            return Answer.yes(guest.name() + " does not answer yet: its maintenance ends in "
-                    + DurationText.of(within) + " (probe.startWithin), and it is restarted unless it answers by then");
+            return Answer.yes(guest.name() + " does not answer yet: its maintenance ends in " + DurationText.of(within)
+                    + " (probe.startWithin), and it is restarted unless it answers by then");
         }
         turn.decide(
                 Rule.OPERATOR,

@@ -37,13 +37,16 @@ public final class Restores {
 
     private static String refusal(GuestState guest, ReplaceVolume request) {
         String node = request.node();
-        if (!ID.matcher(request.backup()).matches() || !ID.matcher(request.label()).matches()) {
+        if (!ID.matcher(request.backup()).matches()
+                || !ID.matcher(request.label()).matches()) {
             return "backup and label must each be 1 to 64 letters, digits or '-'";
         }
         if (guest.removing()) {
             return guest.name() + " is being removed";
         }
-        if (guest.isWanted() || !(guest.phase() instanceof GuestPhase.Idle) || !guest.runners().isEmpty()) {
+        if (guest.isWanted()
+                || !(guest.phase() instanceof GuestPhase.Idle)
+                || !guest.runners().isEmpty()) {
             return guest.name() + " is not stopped";
         }
         if (guest.lastWriter() == null

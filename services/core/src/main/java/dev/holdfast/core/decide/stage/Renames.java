@@ -38,7 +38,10 @@ public final class Renames {
 
     private static String refusalOfName(ClusterState state, GuestState guest, String to) {
         try {
-            guest.spec().toBuilder().set(GuestSpec::name, to).set(GuestSpec::storedAs, null).build();
+            guest.spec().toBuilder()
+                    .set(GuestSpec::name, to)
+                    .set(GuestSpec::storedAs, null)
+                    .build();
         } catch (InvalidGuestSpec invalid) {
             return "the new name '" + to
                     + "' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'";

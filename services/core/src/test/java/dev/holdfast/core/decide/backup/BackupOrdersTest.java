@@ -155,12 +155,11 @@ class BackupOrdersTest {
 
     @Test
     void aReplicaThatIsOlderThanATenthOfTheBackupIntervalIsNotBackedUp() {
-        BackedUpCluster world =
-                BackedUpCluster.settled(BackupPolicy.builder()
-                        .set(BackupPolicy::to, "vault")
-                        .set(BackupPolicy::every, Duration.ofMinutes(20))
-                        .set(BackupPolicy::prove, null)
-                        .build());
+        BackedUpCluster world = BackedUpCluster.settled(BackupPolicy.builder()
+                .set(BackupPolicy::to, "vault")
+                .set(BackupPolicy::every, Duration.ofMinutes(20))
+                .set(BackupPolicy::prove, null)
+                .build());
         world.cluster.beatsFor(Duration.ofSeconds(130));
         world.cluster.alertClockJumps(Duration.ofMinutes(20));
         world.ticks();
@@ -185,7 +184,8 @@ class BackupOrdersTest {
     @Test
     void aGuestThatNeverRanIsNotLateAlsoWhenItStartsAtLast() {
         Cluster cluster = Cluster.ofThree();
-        cluster.declare(Guests.db().with(GuestSpec::backup, DAILY).with(GuestSpec::requestedState, RequestedState.STOPPED));
+        cluster.declare(
+                Guests.db().with(GuestSpec::backup, DAILY).with(GuestSpec::requestedState, RequestedState.STOPPED));
         cluster.alertClockJumps(Duration.ofDays(9));
         cluster.beatsFor(Duration.ofSeconds(3));
         assertThat(cluster.events(BackupEvent.class)).isEmpty();
@@ -244,20 +244,25 @@ class BackupOrdersTest {
     @Test
     void aChangedPolicyRestartsNothingAndAnotherTargetBeginsAnew() {
         BackedUpCluster world = BackedUpCluster.settled(UNPROVEN);
-        world.cluster.declare(
-                Guests.db().with(GuestSpec::backup, BackupPolicy.builder()
-                        .set(BackupPolicy::to, "vault")
-                        .set(BackupPolicy::every, Duration.ofHours(1))
-                        .set(BackupPolicy::prove, null)
-                        .build()));
+        world.cluster.declare(Guests.db()
+                .with(
+                        GuestSpec::backup,
+                        BackupPolicy.builder()
+                                .set(BackupPolicy::to, "vault")
+                                .set(BackupPolicy::every, Duration.ofHours(1))
+                                .set(BackupPolicy::prove, null)
+                                .build()));
         world.passes(Duration.ofHours(1));
         assertThat(world.order().backup()).isNotNull();
 
-        world.cluster.declare(Guests.db().with(GuestSpec::backup, BackupPolicy.builder()
-                .set(BackupPolicy::to, "attic")
-                .set(BackupPolicy::every, DAY)
-                .set(BackupPolicy::prove, null)
-                .build()));
+        world.cluster.declare(Guests.db()
+                .with(
+                        GuestSpec::backup,
+                        BackupPolicy.builder()
+                                .set(BackupPolicy::to, "attic")
+                                .set(BackupPolicy::every, DAY)
+                                .set(BackupPolicy::prove, null)
+                                .build()));
         world.ticks();
 
         assertThat(world.cluster.last(BackupOrderWithdrawn.class).reason()).isEqualTo("its target is attic now");

@@ -151,7 +151,9 @@ class BackupRequestsTest {
         assertThat(refusal(new RequestProof("db", "--help"))).contains("hex digits");
         cluster.declare(Guests.named("plain").with(GuestSpec::requestedState, RequestedState.STOPPED));
         assertThat(refusal(new RequestBackup("plain"))).contains("guest set plain backup.to=");
-        cluster.declare(Guests.named("fresh").with(GuestSpec::requestedState, RequestedState.STOPPED).with(GuestSpec::backup, DAILY));
+        cluster.declare(Guests.named("fresh")
+                .with(GuestSpec::requestedState, RequestedState.STOPPED)
+                .with(GuestSpec::backup, DAILY));
         assertThat(refusal(new RequestBackup("fresh"))).contains("has never run");
         assertThat(refusal(new RequestProof("fresh", null))).contains("backup now fresh");
         cluster.ask(new OperatorCommand.BeginMaintenance("b"));

@@ -62,15 +62,16 @@ class DiskSizeRuleTest {
                 .set(MachineDisk::file, "system.raw")
                 .set(MachineDisk::sizeBytes, size)
                 .build();
-        return Guests.db()
-                .toBuilder()
-                        .set(GuestSpec::command, List.of())
-                        .set(GuestSpec::machine, MachineSpec.builder()
+        return Guests.db().toBuilder()
+                .set(GuestSpec::command, List.of())
+                .set(
+                        GuestSpec::machine,
+                        MachineSpec.builder()
                                 .set(MachineSpec::memoryBytes, GIB)
                                 .set(MachineSpec::cpu, "max")
                                 .set(MachineSpec::disks, List.of(disk))
                                 .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
                                 .build())
-                        .build();
+                .build();
     }
 }

@@ -40,10 +40,11 @@ class RenamesTest {
 
         GuestEvent.StartGuest start = cluster.last(GuestEvent.StartGuest.class);
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
-        assertThat(start.spec()).isEqualTo(before.spec().toBuilder()
-                .set(GuestSpec::name, "shop")
-                .set(GuestSpec::storedAs, "db")
-                .build());
+        assertThat(start.spec())
+                .isEqualTo(before.spec().toBuilder()
+                        .set(GuestSpec::name, "shop")
+                        .set(GuestSpec::storedAs, "db")
+                        .build());
         assertThat(start.node()).isEqualTo("a");
         assertThat(start.newVolume()).isFalse();
         assertThat(start.epoch()).isGreaterThan(before.lastWriter().epoch());
@@ -143,12 +144,18 @@ class RenamesTest {
 
         cluster.declare(Guests.named("shop"));
         assertThat(cluster.guest("shop").spec().storageName()).isEqualTo("db");
-        cluster.declare(Guests.db().toBuilder().set(GuestSpec::name, "shop").set(GuestSpec::storedAs, "other").build());
+        cluster.declare(Guests.db().toBuilder()
+                .set(GuestSpec::name, "shop")
+                .set(GuestSpec::storedAs, "other")
+                .build());
         assertThat(answer().answer()).contains("storedAs cannot be changed");
 
         cluster.ask(new OperatorCommand.RemoveGuest("shop", false));
         settle();
-        cluster.declare(Guests.db().toBuilder().set(GuestSpec::name, "clone").set(GuestSpec::storedAs, "db").build());
+        cluster.declare(Guests.db().toBuilder()
+                .set(GuestSpec::name, "clone")
+                .set(GuestSpec::storedAs, "db")
+                .build());
         assertThat(answer().answer()).contains("belongs to guest shop");
         cluster.declare(Guests.db());
         cluster.declare(Guests.named("shop"));

@@ -40,7 +40,8 @@ class RestoresTest {
         cluster.orders.carryOutAll();
         cluster.ask(ON_A);
         cluster.ask("ann", new ReplaceVolume("db", "a", "3c4d", "second"), null);
-        VolumeReplacement order = new VolumeReplacement("3c4d", "second", cluster.state().epochs());
+        VolumeReplacement order =
+                new VolumeReplacement("3c4d", "second", cluster.state().epochs());
         assertThat(cluster.last(StorageEvent.ReplacementOrdered.class).summary())
                 .isEqualTo("db: ann has its volume on a replaced by backup 3c4d");
 

@@ -81,7 +81,8 @@ class SignsOfLifeTest {
 
     @Test
     void withStayAShutdownCountsAsAStopAndACrashDoesNot() {
-        cluster.declare(Guests.restarting(Guests.PATIENT.with(RestartPolicy::onShutdown, RestartPolicy.OnShutdown.STAY)));
+        cluster.declare(
+                Guests.restarting(Guests.PATIENT.with(RestartPolicy::onShutdown, RestartPolicy.OnShutdown.STAY)));
         cluster.orders.crashes("db");
         NodeReports.passes(cluster, 4);
         assertThat(GuestFindings.answers(cluster.db())).isTrue();
