@@ -148,7 +148,7 @@ class LastIncrementTest {
     private static StartGuest start(long epoch, MachineSpec machine) {
         return new StartGuest(Store.GUEST, epoch, "a", NOW, false, GuestSpec.builder()
                 .set(GuestSpec::name, Store.GUEST)
-                .set(GuestSpec::command, List.of("x"))
+                .set(GuestSpec::command, machine == null ? List.of("x") : List.of())
                 .set(GuestSpec::address, "127.0.0.1")
                 .set(GuestSpec::port, 80)
                 .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
