@@ -54,10 +54,13 @@ public final class ConfigFile {
         if (fields.lacks(ALLOWED_PROGRAMS) && !fields.names().contains(ALLOWED_PROGRAMS)) {
             return Optional.empty();
         }
-        if (!fields.isList(ALLOWED_PROGRAMS) || !fields.texts(ALLOWED_PROGRAMS).stream().allMatch(each -> each.startsWith("/"))) {
-            fields.refuse(ALLOWED_PROGRAMS, null, "must be a list of absolute paths, for example [/usr/sbin/nginx]");
+        String rule = "must be a list of absolute paths, for example [/usr/sbin/nginx]";
+        if (!fields.isList(ALLOWED_PROGRAMS)) {
+            fields.refuse(ALLOWED_PROGRAMS, null, rule);
         }
-        return Optional.of(List.copyOf(fields.texts(ALLOWED_PROGRAMS)));
+        List<String> programs = List.copyOf(fields.texts(ALLOWED_PROGRAMS));
+        programs.stream().filter(each -> !each.startsWith("/")).forEach(each -> fields.refuse(ALLOWED_PROGRAMS, each, rule));
+        return Optional.of(programs);
     }
 
     /** The watchdog device that the node's guard feeds; empty if its node.yaml names none. */
