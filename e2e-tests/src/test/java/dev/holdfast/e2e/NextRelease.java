@@ -120,7 +120,7 @@ final class NextRelease {
     }
 
     private static String keepingRelease(String text) {
-        String kept = replace(text, "    Replaced replaced;\n", "    Replaced replaced;\n    String release;\n");
+        String kept = replace(text, "Replaced replaced;\n", "Replaced replaced;\n    String release;\n");
         kept = replace(kept, "replaced = node.replaced();", "replaced = node.replaced();\n        release = node.release();");
         kept = replace(kept, "sentAt = beat.sentAt();", "sentAt = beat.sentAt();\n        release = beat.release();");
         return replace(kept, "watchdog, readiness);", "watchdog, readiness, release);");
