@@ -2,10 +2,12 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.messaging.security.AccessTopic;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
@@ -72,8 +74,7 @@ final class KafkaUi {
             Map<String, Integer> shown = ui.readEveryTopic();
             System.out.println("records that a Kafka UI shows: " + shown);
             assertThat(shown.keySet())
-                    .containsExactlyInAnyOrderElementsOf(
-                            TopicCatalogue.ALL.stream().map(Topic::name).toList());
+                    .containsAll(TopicCatalogue.ALL.stream().map(Topic::name).toList());
             assertThat(List.of("node.heartbeats", "cluster.events", "cluster.state", "guest.specs", "audit.journal"))
                     .allSatisfy(topic -> assertThat(shown.get(topic)).as(topic).isPositive());
         }
@@ -114,10 +115,14 @@ final class KafkaUi {
         return shown;
     }
 
-    /** The steps of Confluent's deserializer, which is no part of its client. */
+    /** The steps of Confluent's deserializer, which is no part of its client. The access list is plain JSON. */
     private void show(ConsumerRecord<byte[], byte[]> record) throws IOException, RestClientException {
         String where = record.topic() + " at " + record.offset();
         byte[] value = record.value();
+        if (record.topic().equals(AccessTopic.NAME)) {
+            assertThat(new ObjectMapper().readTree(value).isObject()).as(where).isTrue();
+            return;
+        }
         assertThat(value[0]).as(where).isZero();
         int id = ByteBuffer.wrap(value).getInt(1);
         AvroSchema schema = (AvroSchema) registry.getSchemaBySubjectAndId(record.topic() + "-value", id);
