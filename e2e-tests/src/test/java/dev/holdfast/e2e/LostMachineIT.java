@@ -35,11 +35,14 @@ class LostMachineIT {
             cluster.awaitAnsweringElsewhere(lost);
             cluster.awaitLiveness(lost, Liveness.FENCED);
 
+            long bootBefore = cluster.state().orElseThrow().node(lost).incarnation().boot();
             cluster.holdfast(ExitCode.OK, "node", "replace", lost, "--why", "burnt");
             assertThat(cluster.guest().orElseThrow().replicas()).doesNotContainKey(lost);
             cluster.start(lost);
             cluster.awaitLive(lost);
-            assertThat(cluster.state().orElseThrow().node(lost).incarnation()).isEqualTo(new Incarnation(1_000, 1));
+            // The cluster is shared, so the node may have joined anew before. Each machine begins at the next thousand.
+            assertThat(cluster.state().orElseThrow().node(lost).incarnation())
+                    .isEqualTo(new Incarnation(Math.ceilDiv(bootBefore + 1, 1_000) * 1_000, 1));
             cluster.awaitReplicated();
             cluster.await(lost + " votes among the brokers", VOTER, () -> votes(cluster, lost));
 
