@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import kafka.log.LogManager;
 import kafka.server.KafkaConfig;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.TopicPartition;
@@ -19,6 +18,7 @@ import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.storage.internals.checkpoint.CleanShutdownFileHandler;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpointFile;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import org.slf4j.Logger;
@@ -107,11 +107,11 @@ final class CrashRecovery {
         KafkaScheduler scheduler = new KafkaScheduler(1);
         scheduler.startup();
         try (BrokerTopicStats stats = new BrokerTopicStats(false)) {
-            LogManager logs = LogManager.apply(config, scala.collection.immutable.List$.MODULE$.empty(), topic -> new Properties(),
+            LogManager logs = kafka.log.LogManager.apply(config, Set.of(), topic -> new Properties(),
                     scheduler, Time.SYSTEM, stats, new LogDirFailureChannel(1));
             Optional<String> missing = Optional.of("its logs cannot be recovered");
             try {
-                logs.loadLogs(logs.currentDefaultConfig(), scala.collection.immutable.Map$.MODULE$.empty(), log -> false);
+                logs.loadLogs(logs.currentDefaultConfig(), Map.of(), log -> false);
                 missing = missing(logs);
             } finally {
                 logs.shutdown(epoch);
@@ -135,7 +135,7 @@ final class CrashRecovery {
         OffsetCheckpointFile committed = new OffsetCheckpointFile(
                 new File(logDir, ReplicaManager.HighWatermarkFilename()), new LogDirFailureChannel(1));
         for (Map.Entry<TopicPartition, Long> each : committed.read().entrySet()) {
-            scala.Option<UnifiedLog> log = logs.getLog(each.getKey(), false);
+            Optional<UnifiedLog> log = logs.getLog(each.getKey(), false);
             if (log.isEmpty() || log.get().logEndOffset() < each.getValue()) {
                 return Optional.of(each.getKey() + " ends at " + (log.isEmpty() ? "nothing" : log.get().logEndOffset())
                         + ", and " + each.getValue() + " records of it were committed");

@@ -72,7 +72,7 @@ final class ResentAssignments {
         }
         return kafka.streamsGroupHeartbeat(context, request)
                 .thenCompose(result -> mayHaveMissed(request, result.data())
-                        ? kafka.streamsGroupDescribe(context, List.of(request.groupId()))
+                        ? kafka.streamsGroupDescribe(context, List.of(request.groupId()), false)
                                 .thenApply(groups -> complete(request, result, groups.getFirst()))
                         : CompletableFuture.completedFuture(result))
                 .thenApply(this::note);

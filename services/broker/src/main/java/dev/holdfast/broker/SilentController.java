@@ -94,6 +94,7 @@ final class SilentController {
                         context.header,
                         DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION),
                         Time.SYSTEM.milliseconds())
+                .toCompletableFuture()
                 .get(ANSWERS_WITHIN_MILLIS, TimeUnit.MILLISECONDS);
     }
 

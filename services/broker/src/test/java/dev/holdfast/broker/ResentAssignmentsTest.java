@@ -61,7 +61,7 @@ class ResentAssignmentsTest {
                         method.getName().equals("streamsGroupDescribe")
                                 ? List.of(group)
                                 : new StreamsGroupHeartbeatResult(
-                                        new StreamsGroupHeartbeatResponseData().setMemberEpoch(5), Map.of())));
+                                        new StreamsGroupHeartbeatResponseData().setMemberEpoch(5), Map.of(), 0, 0, 0)));
         StreamsGroupHeartbeatRequestData request = new StreamsGroupHeartbeatRequestData()
                 .setGroupId("holdfast-quorum")
                 .setMemberId("p1")

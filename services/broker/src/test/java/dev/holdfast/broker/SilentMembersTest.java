@@ -88,6 +88,6 @@ class SilentMembersTest {
 
     private StreamsGroupHeartbeatResult heard(Object request) {
         requests.add((StreamsGroupHeartbeatRequestData) request);
-        return new StreamsGroupHeartbeatResult(new StreamsGroupHeartbeatResponseData(), Map.of());
+        return new StreamsGroupHeartbeatResult(new StreamsGroupHeartbeatResponseData(), Map.of(), 0, 0, 0);
     }
 }

@@ -22,9 +22,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.network.Request;
 import org.apache.kafka.server.common.RequestLocal;
-import scala.Option;
-import scala.reflect.ClassTag;
 
 /**
  * Holds what is written to the decision maker's input topics to {@link BatchLimits}, before Kafka sees the request. So
@@ -39,8 +38,6 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
     /** A batch this small that is not compressed is within all limits. */
     private static final int HARMLESS_BYTES = 2 * BatchLimits.MOST_HEADERS;
 
-    private static final ClassTag<ProduceRequest> PRODUCE = ClassTag.apply(ProduceRequest.class);
-
     private final Function<Uuid, Optional<String>> names;
 
     /** @param names of topics, by their ids */
@@ -53,7 +50,7 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
             int node, RequestChannel channel, ApiRequestHandler kafka, Time time, int threads, String role) {
         ApiRequestHandler filtered = new ApiRequestHandler() {
             @Override
-            public void handle(RequestChannel.Request request, RequestLocal local) {
+            public void handle(Request request, RequestLocal local) {
                 if (request.header().apiKey() != ApiKeys.PRODUCE || admit(request, channel)) {
                     kafka.handle(request, local);
                 }
@@ -68,8 +65,8 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
     }
 
     /** False if the request was refused and answered. */
-    private boolean admit(RequestChannel.Request request, RequestChannel channel) {
-        ProduceRequest produce = request.body(PRODUCE);
+    private boolean admit(Request request, RequestChannel channel) {
+        ProduceRequest produce = request.body(ProduceRequest.class);
         try {
             produce.data().topicData().forEach(this::filter);
             return true;
@@ -77,7 +74,7 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
             if (produce.acks() == 0) {
                 channel.sendNoOpResponse(request);
             } else {
-                channel.sendResponse(request, produce.getErrorResponse(0, refused), Option.empty());
+                channel.sendResponse(request, produce.getErrorResponse(0, refused));
             }
             return false;
         }

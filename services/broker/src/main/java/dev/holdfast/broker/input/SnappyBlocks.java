@@ -2,7 +2,7 @@ package dev.holdfast.broker.input;
 
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.InvalidRecordException;
-import org.apache.kafka.common.utils.ByteUtils;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /**
  * Snappy's reader takes as much memory as a block says it needs, before it looks at the block. The other codecs stream.
