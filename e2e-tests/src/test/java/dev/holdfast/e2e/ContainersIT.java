@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * Networks of the kernel's own that are cut or lose what goes one way, an orderly restart of whole machines, a disk without room.
  * FrozenAndCutIT and FirstReleaseUpgradeIT cut and restart processes.
  */
-@Tag("release")
+@Tag("long")
 @NeedsDocker
 @TestInstance(Lifecycle.PER_CLASS)
 class ContainersIT {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * needs the registry again. Skipped only where the registry cannot be fetched.
  */
 @Order(110)
-@Tag("release")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SchemaRegistryIT {
 
