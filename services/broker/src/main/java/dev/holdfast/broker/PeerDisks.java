@@ -2,6 +2,7 @@ package dev.holdfast.broker;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.wire.PlainHttp;
 import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.decide.Majority;
 import java.net.URI;
@@ -21,7 +22,7 @@ public final class PeerDisks implements AutoCloseable {
     private static final long LONG_MILLIS = 1_000;
 
     private final NodeConfig config;
-    private final HttpClient client = HttpClient.newBuilder().connectTimeout(ANSWER).build();
+    private final HttpClient client = PlainHttp.client(ANSWER);
 
     public PeerDisks(NodeConfig config) {
         this.config = config;

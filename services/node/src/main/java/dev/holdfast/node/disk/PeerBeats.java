@@ -2,6 +2,7 @@ package dev.holdfast.node.disk;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.wire.PlainHttp;
 import dev.holdfast.heartbeat.BeatsFile;
 import dev.holdfast.heartbeat.KnownBeats;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class PeerBeats implements AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(1);
 
     private final NodeConfig config;
-    private final HttpClient client = HttpClient.newBuilder().connectTimeout(ANSWER).build();
+    private final HttpClient client = PlainHttp.client(ANSWER);
 
     PeerBeats(NodeConfig config) {
         this.config = config;

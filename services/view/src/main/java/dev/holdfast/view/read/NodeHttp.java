@@ -1,39 +1,25 @@
 package dev.holdfast.view.read;
 
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.wire.PlainHttp;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /** Asks nodes for what they say of themselves. To be closed. */
 public final class NodeHttp implements AutoCloseable {
 
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    private final HttpClient client = plainClient();
+    private final HttpClient client = PlainHttp.client(ANSWER);
 
     /** What a node answered. */
     public record Answer(int status, String text) {}
-
-    /** Nodes answer without TLS. The default TLS context would read every certificate of the Java runtime's trust store. */
-    static HttpClient plainClient() {
-        try {
-            SSLContext trustingNobody = SSLContext.getInstance("TLS");
-            trustingNobody.init(new KeyManager[0], new TrustManager[0], null);
-            return HttpClient.newBuilder().connectTimeout(ANSWER).sslContext(trustingNobody).build();
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has TLS", impossible);
-        }
-    }
 
     /** What the node's heartbeat answers, or its one process; empty if nothing answers there in time. */
     public Optional<Answer> get(String address, String path) {

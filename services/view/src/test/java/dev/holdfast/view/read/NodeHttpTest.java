@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.holdfast.cluster.wire.PlainHttp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,7 @@ class NodeHttpTest {
 
     @Test
     void theClientDoesNotUseTheDefaultTlsContext() throws NoSuchAlgorithmException {
-        try (HttpClient client = NodeHttp.plainClient()) {
+        try (HttpClient client = PlainHttp.client(Duration.ofSeconds(1))) {
             assertThat(client.sslContext()).isNotSameAs(SSLContext.getDefault());
         }
     }
