@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a member of the decision maker's group its tasks again when it has missed them. Kafka 4.3 names them only in
+ * Tells a member of the decision maker's group its tasks again when it has missed them. Kafka 4.4 names them only in
  * the answer to the heartbeat that changed them ({@code GroupMetadataManager.streamsGroupHeartbeat}). That answer is
  * lost when the coordinator moves or stalls at that moment. The group then waits for a member that knows of nothing.
  *

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The brokers keep the topology with which the group's first member joined, and refuse members with another one
- * (Kafka 4.3: "Topology updates are not supported yet"): nodes of the next release could not decide beside those of this one.
+ * (Kafka 4.4: "Topology updates are not supported yet"): nodes of the next release could not decide beside those of this one.
  * They keep its sources and its internal topics only ({@code StreamsGroupHeartbeatRequestData.Subtopology}), so a sink may be added.
  */
 class ReleasedTopologyTest {
