@@ -43,10 +43,10 @@ class ReadinessIT {
         assumeTrue(QemuProgram.find().isPresent(), "QEMU is missing: apt-get install qemu-system-x86");
         disc = Files.write(Files.createTempFile("installer", ".iso"), new byte[4096]);
         Files.setPosixFilePermissions(disc, PosixFilePermissions.fromString("rw-r--r--"));
-        cluster = TestCluster.withoutGuests("vm");
+        cluster = TestCluster.withoutGuests("appliance");
         // QEMU runs as a user of its own.
         Files.setPosixFilePermissions(cluster.machines().data(), PosixFilePermissions.fromString("rwx--x--x"));
-        add("vm", """
+        add("appliance", """
                 machine:
                   memory: 64MiB
                   accelerator: emulated
@@ -82,7 +82,7 @@ class ReadinessIT {
         assertThat(addProgram("late")).doesNotContain("warning");
         install("app", third);
         awaitReplicas("late");
-        awaitReplicas("vm");
+        awaitReplicas("appliance");
         cluster.await("the node finds its program by itself", WITHIN, () -> isReady("app") && isReady("late"));
         assertThat(cluster.holdfast("doctor").text()).contains(second + " has no program");
 
@@ -95,7 +95,7 @@ class ReadinessIT {
         assertThat(cluster.events(GuestEvent.PromoteReplica.class))
                 .noneMatch(order -> order.guest().equals("app") && order.node().equals(second));
         cluster.awaitAnsweringElsewhere(first);
-        assertThat(cluster.processes().folder().node(cluster.owner()).logs().resolve("guest-vm.log"))
+        assertThat(cluster.processes().folder().node(cluster.owner()).logs().resolve("guest-appliance.log"))
                 .content()
                 .contains("starts with an empty drive: its disc " + disc);
         cluster.proveSafety();
@@ -106,7 +106,7 @@ class ReadinessIT {
         assertThat(cluster.json(0, "status").toString()).contains("\"failover\":{\"ready\":false,\"says\":\"" + gap);
         assertThat(cluster.holdfast("doctor", "-o", "json").text()).contains(gap, "can run on " + first + ";");
         assertThat(Compose.answer(cluster.httpOf(third), "/metrics"))
-                .contains("holdfast_guest_unprotected{guest=\"app\"} 1", "holdfast_guest_unprotected{guest=\"vm\"} 0");
+                .contains("holdfast_guest_unprotected{guest=\"app\"} 1", "holdfast_guest_unprotected{guest=\"appliance\"} 0");
         Browser.orSkip();
         try (ConsoleProcess console = new ConsoleProcess(
                         cluster.folder(), "--data", cluster.machines().data().toString());
