@@ -170,11 +170,8 @@ final class ActController {
 
     private HttpResponse<String> notSent(
             int status, Intent intent, Visitor visitor, String title, String reason, String again) {
-        return show(
-                status,
-                new AnswerPage(title, "bad", List.of(reason, "Nothing was sent now."), false, again),
-                intent,
-                visitor);
+        AnswerPage page = AnswerPage.ended(title, "bad", reason, "Nothing was sent now.");
+        return show(status, page.askAgainAt(again), intent, visitor);
     }
 
     private HttpResponse<String> show(int status, AnswerPage page, Intent intent, Visitor visitor) {

@@ -16,6 +16,20 @@ public record AnswerPage(String title, String tone, List<String> lines, boolean 
         lines = List.copyOf(lines);
     }
 
+    /** A page that stays as it is. */
+    static AnswerPage ended(String title, String tone, String... lines) {
+        return new AnswerPage(title, tone, List.of(lines), false, "");
+    }
+
+    /** A page that loads itself again. */
+    static AnswerPage waiting(String title, String tone, String... lines) {
+        return new AnswerPage(title, tone, List.of(lines), true, "");
+    }
+
+    AnswerPage askAgainAt(String link) {
+        return new AnswerPage(title, tone, lines, waits, link);
+    }
+
     AnswerPage masked(UnaryOperator<String> mask) {
         return new AnswerPage(title, tone, lines.stream().map(mask).toList(), waits, again);
     }

@@ -1,5 +1,8 @@
 package dev.holdfast.console.act;
 
+import static dev.holdfast.console.act.AnswerPage.ended;
+import static dev.holdfast.console.act.AnswerPage.waiting;
+
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.event.AttentionEvent.AlertAnswered;
@@ -7,7 +10,6 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,26 +47,18 @@ final class Answers {
                 .orElse(null);
         return switch (status) {
             case Outbox.Answered(Operator.Answer answer) -> answered(answer);
-            case Outbox.Sending(var since) ->
-                new AnswerPage(
-                        "Waiting for the answer",
-                        "",
-                        List.of((isOnTheLog()
-                                        ? "The command is on the log. Waiting for the decision: "
-                                        : "Writing the command to the log: ")
-                                + Math.max(
-                                        0, Duration.between(since, reading.at()).toSeconds()) + " s so far."),
-                        true,
-                        "");
+            case Outbox.Sending(var since) -> {
+                String step = isOnTheLog()
+                        ? "The command is on the log. Waiting for the decision: "
+                        : "Writing the command to the log: ";
+                long seconds = Math.max(0, Duration.between(since, reading.at()).toSeconds());
+                yield waiting("Waiting for the answer", "", step + seconds + " s so far.");
+            }
             case Outbox.Unanswered(String reason) -> fromTheLog().orElseGet(() -> open(sentence(reason)));
             case Outbox.NotWritten(String reason) ->
                 fromTheLog()
-                        .orElseGet(() -> new AnswerPage(
-                                "Not written to the log",
-                                "bad",
-                                List.of(sentence(reason)),
-                                false,
-                                intent.question(id)));
+                        .orElseGet(() -> ended("Not written to the log", "bad", sentence(reason))
+                                .askAgainAt(intent.question(id)));
             case null ->
                 fromTheLog()
                         .orElseGet(() -> open("The console does not see this command on the log. "
@@ -79,24 +73,18 @@ final class Answers {
             return ofBackup;
         }
         if (isAnswered()) {
-            return Optional.of(new AnswerPage(
+            return Optional.of(ended(
                     "Answered earlier",
                     "warn",
-                    List.of(
-                            "The cluster has answered this command, but the answer is not among the newest decisions.",
-                            "Find it with: holdfast events"),
-                    false,
-                    ""));
+                    "The cluster has answered this command, but the answer is not among the newest decisions.",
+                    "Find it with: holdfast events"));
         }
         return isOnTheLog()
-                ? Optional.of(new AnswerPage(
+                ? Optional.of(waiting(
                         "No answer yet",
                         "warn",
-                        List.of(
-                                "The command is on the log. The cluster answers it, and may carry it out, when it makes decisions again.",
-                                "The overview shows what is wrong."),
-                        true,
-                        ""))
+                        "The command is on the log. The cluster answers it, and may carry it out, when it makes decisions again.",
+                        "The overview shows what is wrong."))
                 : Optional.empty();
     }
 
@@ -107,23 +95,22 @@ final class Answers {
     }
 
     private AnswerPage open(String reason) {
-        return new AnswerPage(
-                "No answer yet",
-                "warn",
-                List.of(reason, "It may still be carried out.", SAME_COMMAND),
-                true,
-                intent.question(id));
+        return waiting("No answer yet", "warn", reason, "It may still be carried out.", SAME_COMMAND)
+                .askAgainAt(intent.question(id));
+    }
+
+    private AnswerPage failed(String title, String tone, String... lines) {
+        return ended(title, tone, lines).askAgainAt(intent.question(null));
     }
 
     private AnswerPage answered(Operator.Answer answer) {
         if (!answer.accepted()) {
-            return new AnswerPage(
-                    "Refused", "bad", List.of(quoted(answer), "Nothing was changed."), false, intent.question(null));
+            return failed("Refused", "bad", quoted(answer), "Nothing was changed.");
         }
         return switch (intent.act()) {
             case TEST_ALERT -> testAlert(answer);
             case BACK_UP, PROVE -> new BackupAnswers(intent, id, reading).page();
-            default -> new AnswerPage("Accepted", "ok", List.of(quoted(answer)), false, "");
+            default -> ended("Accepted", "ok", quoted(answer));
         };
     }
 
@@ -142,34 +129,22 @@ final class Answers {
             String report = "Node " + result.node() + " reports: " + result.detail();
             // A message counts as sent if one receiver took it. Only the detail names those that did not.
             if (result.sent() && !result.reachedAll()) {
-                return new AnswerPage(
-                        "The test alert did not reach all receivers",
-                        "warn",
-                        List.of(report),
-                        false,
-                        intent.question(null));
+                return failed("The test alert did not reach all receivers", "warn", report);
             }
             return result.sent()
-                    ? new AnswerPage(
-                            "The test alert went out", "ok", List.of(report, "Check that it has arrived."), false, "")
-                    : new AnswerPage("The test alert failed", "bad", List.of(report), false, intent.question(null));
+                    ? ended("The test alert went out", "ok", report, "Check that it has arrived.")
+                    : failed("The test alert failed", "bad", report);
         }
         boolean isUnderWay = !state.answered().contains(id)
                 || state.attention().outbox().stream()
                         .anyMatch(delivery -> id.equals(delivery.message().commandId()));
         return isUnderWay
-                ? new AnswerPage(
-                        "Waiting for the result of the test",
-                        "",
-                        List.of(quoted(answer), "This can take a minute."),
-                        true,
-                        "")
-                : new AnswerPage(
+                ? waiting("Waiting for the result of the test", "", quoted(answer), "This can take a minute.")
+                : failed(
                         "The result of the test is unknown",
                         "warn",
-                        List.of(quoted(answer), "The result is not among the newest decisions."),
-                        false,
-                        intent.question(null));
+                        quoted(answer),
+                        "The result is not among the newest decisions.");
     }
 
     private static String quoted(Operator.Answer answer) {

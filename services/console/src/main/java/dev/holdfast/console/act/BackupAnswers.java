@@ -1,5 +1,8 @@
 package dev.holdfast.console.act;
 
+import static dev.holdfast.console.act.AnswerPage.ended;
+import static dev.holdfast.console.act.AnswerPage.waiting;
+
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
@@ -8,7 +11,7 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.backup.GuestBackups;
-import java.util.List;
+import dev.holdfast.view.output.Wording;
 import java.util.Optional;
 
 /** Follows an accepted request for a backup or a proof to its result. */
@@ -28,17 +31,14 @@ final class BackupAnswers {
 
     AnswerPage page() {
         if (reading.overview() == null) {
-            return waiting("Accepted", "", List.of(reading.problem()));
+            return waiting("Accepted", "", reading.problem());
         }
         return known().orElseGet(() -> reading.overview().state().answered().contains(id)
-                ? new AnswerPage(
+                ? ended(
                         "The result of the " + what + " is unknown",
                         "warn",
-                        List.of(
-                                "The result is not among the newest decisions. The page of the guest shows its backups."),
-                        false,
-                        "")
-                : waiting("Accepted", "", List.of("Waiting for the " + what + " to begin.")));
+                        "The result is not among the newest decisions. The page of the guest shows its backups.")
+                : waiting("Accepted", "", "Waiting for the " + what + " to begin."));
     }
 
     /** Empty if the reading shows neither the request nor its result. Expects that the log has been read. */
@@ -56,32 +56,29 @@ final class BackupAnswers {
                 switch (decision.event()) {
                     case BackupEvent.BackupFiled filed
                     when id.equals(filed.commandId()) ->
-                        new AnswerPage(
+                        ended(
                                 "The backup is made",
                                 "ok",
-                                List.of(
-                                        BackupText.made(filed.guest(), filed.backup()),
-                                        "Only a proof shows that it can be restored."),
-                                false,
-                                "");
+                                BackupText.made(filed.guest(), filed.backup()),
+                                "Only a proof shows that it can be restored.");
                     case BackupEvent.BackupFailureFiled filed
                     when id.equals(filed.commandId()) ->
-                        ended("The backup failed", "bad", List.of(BackupText.failed(filed.guest(), filed.failure())));
+                        failed("The backup failed", "bad", BackupText.failed(filed.guest(), filed.failure()));
                     case BackupEvent.ProofFiled filed
                     when id.equals(filed.commandId()) -> receipt(filed.guest(), filed.proof());
                     case BackupEvent.BackupRequestGivenUp given
                     when id.equals(given.commandId()) ->
-                        ended("The " + what + " was given up", "bad", List.of("Reason: " + given.reason() + "."));
+                        failed("The " + what + " was given up", "bad", "Reason: " + given.reason() + ".");
                     default -> null;
                 });
     }
 
     private AnswerPage receipt(String guest, Proof proof) {
-        List<String> lines = BackupText.sentences(guest, proof);
+        String[] lines = BackupText.sentences(guest, proof).toArray(String[]::new);
         return switch (proof.verdict()) {
-            case PROVEN -> new AnswerPage("The backup is proven", "ok", lines, false, "");
-            case FAILED -> ended("The proof failed", "bad", lines);
-            case NOT_PROVEN -> ended("The proof could not be tried", "warn", lines);
+            case PROVEN -> ended("The backup is proven", "ok", lines);
+            case FAILED -> failed("The proof failed", "bad", lines);
+            case NOT_PROVEN -> failed("The proof could not be tried", "warn", lines);
         };
     }
 
@@ -94,22 +91,15 @@ final class BackupAnswers {
         }
         String activity = guest.activity().orElseThrow() + ".";
         if (!AvailableActions.isCurrent(reading)) {
-            return Optional.of(waiting("The console has no current data", "warn", List.of("Last known: " + activity)));
+            return Optional.of(waiting("The console has no current data", "warn", "Last known: " + activity));
         }
         return Optional.of(
                 isOrdered
-                        ? waiting(
-                                "The " + what + " is under way",
-                                "",
-                                List.of(Character.toUpperCase(activity.charAt(0)) + activity.substring(1)))
-                        : waiting("The " + what + " has not begun yet", "", List.of("Now: " + activity)));
+                        ? waiting("The " + what + " is under way", "", Wording.capitalized(activity))
+                        : waiting("The " + what + " has not begun yet", "", "Now: " + activity));
     }
 
-    private AnswerPage ended(String title, String tone, List<String> lines) {
-        return new AnswerPage(title, tone, lines, false, intent.question(null));
-    }
-
-    private static AnswerPage waiting(String title, String tone, List<String> lines) {
-        return new AnswerPage(title, tone, lines, true, "");
+    private AnswerPage failed(String title, String tone, String... lines) {
+        return ended(title, tone, lines).askAgainAt(intent.question(null));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.console.live;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Wording;
 import dev.holdfast.view.read.ClusterAccess;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -121,7 +122,7 @@ public final class LiveCluster implements Readings, AutoCloseable {
                     && cause.getMessage() != null
                     && !cause.getMessage().isEmpty()) {
                 String text = cause.getMessage();
-                return Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
+                return Wording.capitalized(text) + (text.endsWith(".") ? "" : ".");
             }
         }
         return failed instanceof TimeoutException

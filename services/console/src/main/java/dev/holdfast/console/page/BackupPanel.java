@@ -11,6 +11,7 @@ import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.backup.GuestBackups;
 import dev.holdfast.view.backup.TargetRoom;
 import dev.holdfast.view.output.Size;
+import dev.holdfast.view.output.Wording;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -55,9 +56,9 @@ public record BackupPanel(
         return new BackupPanel(
                 BackupLine.of(guest, situation),
                 situation.isOld() ? null : guest.next(),
-                guest.activity().map(BackupPanel::capital).orElse(""),
+                guest.activity().map(Wording::capitalized).orElse(""),
                 isMeasured && !situation.isOld() ? backups.progress() : null,
-                guest.setbacks().stream().map(BackupPanel::capital).toList(),
+                guest.setbacks().stream().map(Wording::capitalized).toList(),
                 backups.recent().reversed().stream()
                         .map(backup -> row(backup, backups, proofs, situation.at()))
                         .toList(),
@@ -99,9 +100,5 @@ public record BackupPanel(
                 backup.first(),
                 hasFailed ? "bad" : last.isPresent() ? "ok" : "",
                 hasFailed ? ("FAILED " + when).strip() : when);
-    }
-
-    private static String capital(String text) {
-        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
+import dev.holdfast.view.output.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -43,10 +44,7 @@ public final class BackupText {
 
     /** The same receipt for a page, where blanks do not line up. */
     public static List<String> sentences(String guest, Proof proof) {
-        return receipt(
-                guest,
-                proof,
-                (name, value) -> Character.toUpperCase(name.charAt(0)) + name.substring(1) + ": " + value);
+        return receipt(guest, proof, (name, value) -> Wording.capitalized(name) + ": " + value);
     }
 
     private static List<String> receipt(String guest, Proof proof, BinaryOperator<String> fact) {

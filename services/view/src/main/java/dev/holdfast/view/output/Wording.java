@@ -19,6 +19,11 @@ public final class Wording {
         return IS_CHECKOUT ? text : installed(text);
     }
 
+    /** The text with its first letter in upper case. */
+    public static String capitalized(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
     /** Whether the Debian package runs its nodes as units of systemd. */
     public static boolean hasUnits() {
         return !IS_CHECKOUT && Files.isDirectory(OF_THE_PACKAGE);

@@ -5,6 +5,7 @@ import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.view.output.Span;
+import dev.holdfast.view.output.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -101,7 +102,7 @@ public final class ReceiptPage {
         add("<h1>%s was away%s</h1>\n", receipt.guest(),
                 receipt.silent() == null ? "" : " for " + ReceiptWords.outage(receipt));
         add("<p>%s, %s. Time zone: %s.</p>\n",
-                capital(ReceiptWords.way(receipt)), words.day(at), words.zone(at));
+                Wording.capitalized(ReceiptWords.way(receipt)), words.day(at), words.zone(at));
         if (receipt.asked() != null) {
             add("<p class=\"%s\">%s</p>\n", receipt.isDrill() ? "drill" : "asked", secrets.masked(words.asked(receipt)));
         }
@@ -273,9 +274,5 @@ public final class ReceiptPage {
             case '\'' -> "&#39;";
             default -> Character.isISOControl(letter) ? " " : Character.toString(letter);
         };
-    }
-
-    private static String capital(String text) {
-        return text.substring(0, 1).toUpperCase(Locale.ENGLISH) + text.substring(1);
     }
 }
