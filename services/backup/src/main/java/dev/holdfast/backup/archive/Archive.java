@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The backups of one guest at one target. Each method ends soon when the thread is interrupted. */
-public final class Archive {
+public final class Archive implements BackupSource {
 
     /** A backup as the repository lists it. Whoever may add a backup can forge these times. */
     public record Listed(String id, Instant at, Instant dataAt) {}
@@ -141,6 +141,7 @@ public final class Archive {
     }
 
     /** Oldest first. What a failed run has left is not listed; if that run could not even say so, {@link #open} refuses it. */
+    @Override
     public List<Listed> list() throws BackupException, InterruptedException {
         List<ResticSnapshot> all = repository.snapshots();
         Set<String> failed = all.stream()
@@ -158,6 +159,7 @@ public final class Archive {
     }
 
     /** The backup whose id begins so; the newest complete one for null. */
+    @Override
     public Contents open(String id) throws BackupException, InterruptedException {
         List<ResticSnapshot> all = repository.snapshots();
         String chosen = id == null ? newest(all) : find(id, all);
@@ -182,6 +184,7 @@ public final class Archive {
      * Checks the room, then fills an empty folder with the guest's files; the folder gets the owner and mode of the volume's top. Only
      * a normal return means that it is whole and durable. A zvol becomes the image file {@code NAME.zvol}.
      */
+    @Override
     public void restore(Contents backup, Path folder, Progress progress) throws BackupException, InterruptedException {
         try {
             new Restoring(repository, backup.id(), description(backup), progress).into(folder);

@@ -3,6 +3,7 @@ package dev.holdfast.backup.proof;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.archive.Archive;
+import dev.holdfast.backup.archive.BackupSource;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;

@@ -1,7 +1,7 @@
 package dev.holdfast.backup.proof;
 
 import dev.holdfast.backup.Progress;
-import dev.holdfast.backup.archive.Archive;
+import dev.holdfast.backup.archive.BackupSource;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.GuestSpec;
 import java.io.IOException;
@@ -66,13 +66,7 @@ public final class Prover {
      * @param backup the id, or its first digits
      * @param older take a backup that is older than that one, if there is any
      */
-    public Proof prove(
-            Archive archive, GuestSpec present, String target, String backup, boolean older, Progress progress)
-            throws InterruptedException {
-        return prove(BackupSource.of(archive), present, target, backup, older, progress);
-    }
-
-    synchronized Proof prove(
+    public synchronized Proof prove(
             BackupSource source, GuestSpec present, String target, String backup, boolean older, Progress progress)
             throws InterruptedException {
         Attempt attempt = new Attempt(source, workspace, host, settings, progress);

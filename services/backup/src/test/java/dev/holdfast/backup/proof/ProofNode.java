@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.archive.Archive;
+import dev.holdfast.backup.archive.BackupSource;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.host.process.Markers;
