@@ -5,9 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.backup.restic.Repository;
 import dev.holdfast.core.backup.BackupFailure.Kind;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,14 +77,6 @@ record Node(String path, String type, long bytes, long goMode, String mtime) {
         };
         long special =
                 (goMode >> GO_SETUID & 1) << 11 | (goMode >> GO_SETGID & 1) << 10 | (goMode >> GO_STICKY & 1) << 9;
-        return new Archive.Entry(name, kind, bytes, (int) (special | goMode & 0777), modified());
-    }
-
-    private Instant modified() {
-        try {
-            return OffsetDateTime.parse(mtime).toInstant();
-        } catch (DateTimeParseException none) {
-            return Instant.EPOCH;
-        }
+        return new Archive.Entry(name, kind, bytes, (int) (special | goMode & 0777), Repository.time(mtime));
     }
 }

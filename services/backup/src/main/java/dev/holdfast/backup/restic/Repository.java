@@ -230,8 +230,8 @@ public final class Repository {
                 listed.path("tags").valueStream().map(JsonNode::asText).toList());
     }
 
-    /** One snapshot with a strange time must not hide the others. */
-    private static Instant time(String text) {
+    /** A time that restic printed, or else the epoch: one entry with a strange time must not hide the others. */
+    public static Instant time(String text) {
         try {
             return OffsetDateTime.parse(text).toInstant();
         } catch (DateTimeException strange) {
