@@ -60,7 +60,7 @@ public final class LocalCluster {
                 new ClusterInit(folder).create(
                         blueprint.name(), blueprint.nodes(), blueprint.profile(), blueprint.registryUrl(),
                         blueprint.dataset(), blueprint.secure());
-                FirstSteps.markPending(folder);
+                Files.writeString(pendingMark(folder), "");
             }
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.badInput(refused.getMessage());
@@ -98,14 +98,26 @@ public final class LocalCluster {
         };
     }
 
-    /** Whether topics and first settings are still to be made: the part of init that needs running brokers. */
+    /**
+     * Whether the second half of init is still to be done: topics and first settings need brokers, so they can only be made
+     * once the cluster runs for the first time. The mark makes it an explicit step that an interrupted init takes up again,
+     * and never something a node does because it found nothing.
+     */
     public boolean needsFirstSteps() {
-        return FirstSteps.arePending(folder);
+        return Files.exists(pendingMark(folder));
     }
 
     /** To be called once they are made. */
     public void firstStepsDone() {
-        FirstSteps.markDone(folder);
+        try {
+            Files.deleteIfExists(pendingMark(folder));
+        } catch (IOException failed) {
+            throw Failure.failed("cannot remove " + pendingMark(folder) + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    private static Path pendingMark(ClusterFolder folder) {
+        return folder.root().resolve("init.pending");
     }
 
     public ClusterFolder folder() {
