@@ -31,11 +31,13 @@ public final class ForegroundNode {
     private final NodeFolder folder;
     private final NodeConfig config;
     private final SupervisorLaunch launch;
+    private final LocalNode node;
 
     private ForegroundNode(NodeFolder folder, NodeConfig config, List<String> nodeOptions) {
         this.folder = folder;
         this.config = config;
         this.launch = new SupervisorLaunch(JavaPrograms.own(), nodeOptions);
+        this.node = new LocalNode(config.node(), folder, launch);
     }
 
     /**
@@ -66,7 +68,7 @@ public final class ForegroundNode {
 
     /** Whether a supervisor runs in the folder, whoever started it. */
     public boolean isOn() {
-        return here().isOn();
+        return node.isOn();
     }
 
     /**
@@ -75,16 +77,11 @@ public final class ForegroundNode {
      * @throws Failure if something of the node is left after that time
      */
     public void stop(Duration within) {
-        LocalNode node = here();
         node.terminate();
         if (!node.awaitEnd(within)) {
             throw Failure.failed("node " + config.node() + " still runs after " + within.toSeconds() + " s: "
                     + node.processes() + ". It is still shutting down. See the logs in " + folder.logs());
         }
-    }
-
-    private LocalNode here() {
-        return new LocalNode(config.node(), folder, launch);
     }
 
     /**
@@ -121,7 +118,6 @@ public final class ForegroundNode {
      * @throws Failure if the node runs already, or cannot be started here
      */
     public void run(PrintStream out, boolean guardAlone, Path watchdog) {
-        LocalNode node = here();
         if (node.isOn()) {
             throw Failure.failed("node " + config.node() + " in " + folder.root() + " is already running");
         }
