@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -104,8 +105,7 @@ final class AttentionQuestions {
                         || claim.subject().equals(Subject.CLUSTER)
                         || isOn(claim.subject(), subject)
                         || isOn(subject, claim.subject()))
-                .sorted((one, other) -> Boolean.compare(
-                        other.subject().equals(subject), one.subject().equals(subject)))
+                .sorted(Comparator.comparing(claim -> !claim.subject().equals(subject)))
                 .limit(CLAIMS_NAMED)
                 .map(claim -> Claim.personOf(claim.who()) + " has been working on " + claim.subject() + " since "
                         + timeOfDay(claim.at()) + note(claim.why()))

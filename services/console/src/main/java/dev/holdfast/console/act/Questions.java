@@ -25,11 +25,11 @@ final class Questions {
                                             + " does not allow it any more. Go back to see that state."
                                     : "This cluster has no " + intent.subject() + "."));
         }
-        Question question = plain(intent, reading, person);
+        Question question = plain(intent, reading);
         return question.isPossible() ? CostNotes.addTo(question, intent, overview) : question;
     }
 
-    private static Question plain(Intent intent, Reading reading, String person) {
+    private static Question plain(Intent intent, Reading reading) {
         Overview overview = reading.overview();
         ClusterState state = overview.state();
         String name = intent.name();

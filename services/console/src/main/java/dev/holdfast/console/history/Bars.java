@@ -9,6 +9,7 @@ import dev.holdfast.console.page.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -63,9 +64,7 @@ public final class Bars {
                 next++;
             }
             List<Span> group = spans.subList(first, next);
-            Span worst = group.stream()
-                    .max(Comparator.comparing(span -> BETTER_TO_WORSE.indexOf(span.kind())))
-                    .get();
+            Span worst = Collections.max(group, Comparator.comparing(span -> BETTER_TO_WORSE.indexOf(span.kind())));
             String more = group.size() == 1 ? "" : " (the worst of " + group.size() + " states)";
             String says = worst.says() + more;
             joined.add(new Span(group.getFirst().from(), group.getLast().to(), worst.kind(), says));

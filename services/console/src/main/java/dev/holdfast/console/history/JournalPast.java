@@ -21,6 +21,7 @@ import dev.holdfast.view.read.Occurrence;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -159,9 +160,7 @@ public final class JournalPast implements Past, AutoCloseable {
         }
         Row outage = outages.rows().getFirst();
         Instant to = outage.ended().plus(AROUND_AN_OUTAGE);
-        Instant from = Stream.of(outage.begun().minus(AROUND_AN_OUTAGE), to.minus(LONGEST_OUTAGE))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+        Instant from = Collections.max(List.of(outage.begun().minus(AROUND_AN_OUTAGE), to.minus(LONGEST_OUTAGE)));
         Followed followed = hour.look(reading).value();
         Lanes recent = followed.lanes();
         boolean isRecent = !from.isBefore(followed.drawn().from());

@@ -6,11 +6,11 @@ import dev.holdfast.view.read.Occurrence;
 import java.util.Optional;
 
 /** Tells the decisions that people look for from routine ones, such as an order to replicate. */
-final class News {
+public final class News {
 
     private News() {}
 
-    static boolean is(Occurrence event) {
+    public static boolean is(Occurrence event) {
         return !(event instanceof Occurrence.Decided decided)
                 || Lanes.isNews(decided.decision().event());
     }

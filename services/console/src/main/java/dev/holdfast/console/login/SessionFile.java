@@ -86,13 +86,8 @@ record SessionFile(StateFolder state, String label) {
 
     private static String line(Map.Entry<String, Session> entry) {
         Session session = entry.getValue();
-        return String.join(
-                        " ",
-                        entry.getKey(),
-                        session.role().name(),
-                        session.end().toString(),
-                        session.passwordHash(),
-                        session.name())
-                + "\n";
+        return "%s %s %s %s %s\n"
+                .formatted(
+                        entry.getKey(), session.role().name(), session.end(), session.passwordHash(), session.name());
     }
 }

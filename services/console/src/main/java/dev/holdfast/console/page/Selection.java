@@ -1,6 +1,6 @@
 package dev.holdfast.console.page;
 
-import dev.holdfast.audit.timeline.Lanes;
+import dev.holdfast.console.history.News;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.state.GuestState;
@@ -79,14 +79,9 @@ record Selection(Address address, Situation situation) {
                     .allMatch(address::finds);
         }
         return situation.reading().events().stream()
-                .filter(event -> address.isList() || isNews(event))
+                .filter(event -> address.isList() || News.is(event))
                 .filter(wanted)
                 .toList();
-    }
-
-    private static boolean isNews(Occurrence event) {
-        return !(event instanceof Occurrence.Decided decided)
-                || Lanes.isNews(decided.decision().event());
     }
 
     /** The worst first. */

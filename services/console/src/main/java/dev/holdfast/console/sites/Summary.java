@@ -71,15 +71,12 @@ public record Summary(String name, String clusterId, String problem, Duration ag
     private static Facts facts(Overview overview, Secrets secrets) {
         ClusterHealth health = overview.health();
         SiteState trouble = health.findings().stream().anyMatch(Finding::fails) ? SiteState.FAILING : SiteState.WARNING;
+        String advice =
+                health.findings().stream().findFirst().map(Finding::advice).orElse("");
         return new Facts(
                 health.isWell() ? SiteState.WELL : trouble,
                 shown(health.headline(), secrets),
-                shown(
-                        health.findings().stream()
-                                .findFirst()
-                                .map(Finding::advice)
-                                .orElse(""),
-                        secrets),
+                shown(advice, secrets),
                 (int) overview.nodes().stream().filter(NodeState::isLive).count(),
                 overview.nodes().size(),
                 (int) overview.guests().stream()
