@@ -38,21 +38,17 @@ public final class CostReader {
      * @throws Failure if the log does not answer
      */
     public CostFacts read(Plan plan) {
-        ClusterState first = state();
+        ClusterState first = states.stateOrEmpty();
         if (first.settings() == null || plan.nodes().isEmpty()) {
             return CostFacts.of(first);
         }
         try (BeatTail tail = BeatTail.open(access)) {
             Set<String> silent = silent(tail, first, plan.nodes());
             Set<String> behind = plan.effect().takesVotes() ? behind(first) : Set.of();
-            ClusterState state = state();
+            ClusterState state = states.stateOrEmpty();
             silent.removeIf(node -> !state.node(node).isLive());
             return new CostFacts(state, tail.beats(), silent, behind);
         }
-    }
-
-    private ClusterState state() {
-        return states.stateOrEmpty();
     }
 
     /** The nodes of the act are not waited for: they go anyway. */

@@ -34,13 +34,11 @@ public final class CutFacts {
                 || main.decision().cause().rule() != Rule.POWER_OFF) {
             return Optional.empty();
         }
+        var input = main.decision().cause().input();
         return explanation.chain().stream()
                 .filter(told -> told.decision().event() instanceof FenceEvent.PowerReadOff off
                         && off.node().equals(fenced.node())
-                        && told.decision()
-                                .cause()
-                                .input()
-                                .equals(main.decision().cause().input()))
+                        && told.decision().cause().input().equals(input))
                 .findFirst()
                 .map(read -> new CutFacts(explanation, read));
     }

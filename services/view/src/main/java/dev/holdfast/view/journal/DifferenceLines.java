@@ -9,7 +9,6 @@ import dev.holdfast.view.output.Listing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,16 +40,15 @@ public final class DifferenceLines {
                 .and("node", difference.node())
                 .and("incarnation", difference.incarnation().toString())
                 .and("guests", difference.guests())
-                .and("recorded", difference.recorded() == null ? null : moment(difference.recorded()))
-                .and("supposed", difference.supposed() == null ? null : moment(difference.supposed()))
+                .and("recorded", moment(difference.recorded()))
+                .and("supposed", moment(difference.supposed()))
                 .and("text", difference.text());
     }
 
-    private static Map<String, Object> moment(Moment moment) {
-        return Fields.of("entry", moment.entry())
+    private static Fields moment(Moment moment) {
+        return moment == null ? null : Fields.of("entry", moment.entry())
                 .and("input", moment.input().toString())
-                .and("at", moment.recordedAt().toString())
-                .map();
+                .and("at", moment.recordedAt());
     }
 
     private static String word(Change change) {

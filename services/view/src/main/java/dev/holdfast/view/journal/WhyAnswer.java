@@ -121,22 +121,19 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
         if (!explanation.refused().isEmpty()) {
             lines.add("");
             lines.add("Nodes that could not take it:");
-            explanation
-                    .refused()
-                    .forEach(refusal ->
-                            lines.add("  %-10s %s  (%s)".formatted(refusal.node(), refusal.reason(), refusal.rule())));
+            for (var refusal : explanation.refused()) {
+                lines.add("  %-10s %s  (%s)".formatted(refusal.node(), refusal.reason(), refusal.rule()));
+            }
         }
         if (explanation.chain().size() > 1) {
             lines.add("");
             lines.add("Decisions before and after:");
-            explanation
-                    .chain()
-                    .forEach(told -> lines.add("  %s  %5d  %-20s %s"
-                            .formatted(
-                                    time(told),
-                                    told.decision().sequence(),
-                                    told.decision().cause().rule(),
-                                    told.decision().event().summary())));
+            for (Told told : explanation.chain()) {
+                Decision decision = told.decision();
+                Rule rule = decision.cause().rule();
+                String summary = decision.event().summary();
+                lines.add("  %s  %5d  %-20s %s".formatted(time(told), decision.sequence(), rule, summary));
+            }
         }
         return lines;
     }

@@ -3,6 +3,7 @@ package dev.holdfast.view.journal;
 import dev.holdfast.audit.why.Explanation;
 import dev.holdfast.audit.why.Told;
 import dev.holdfast.core.decide.placement.WhyNot;
+import dev.holdfast.core.event.Cause;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.view.output.Fields;
 import java.util.List;
@@ -23,21 +24,20 @@ public final class WhyFields {
                     .and("tMs", null)
                     .and("evidence", List.of());
         } else {
+            Cause cause = main.decision().cause();
+            List<Fields> evidence =
+                    cause.evidence().stream().map(WhyFields::evidence).toList();
             fields.and("decision", main.decision().event().summary())
                     .and("type", main.decision().event().getClass().getSimpleName())
                     .and("at", main.at())
-                    .and("rule", main.decision().cause().rule().name())
-                    .and("decisionOffset", main.decision().cause().logOffset())
+                    .and("rule", cause.rule().name())
+                    .and("decisionOffset", cause.logOffset())
                     .and("sequence", main.decision().sequence())
                     .and("entry", main.entry())
-                    .and("input", main.decision().cause().input().toString())
+                    .and("input", cause.input().toString())
                     .and("profile", main.profile())
                     .and("tMs", main.needed())
-                    .and(
-                            "evidence",
-                            main.decision().cause().evidence().stream()
-                                    .map(WhyFields::evidence)
-                                    .toList());
+                    .and("evidence", evidence);
         }
         return fields.and(
                         "refused",

@@ -8,7 +8,6 @@ import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Json;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.Occurrence;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -43,12 +42,8 @@ public final class EventPrinter {
             screen.line(day.toString());
         }
         screen.line("%s  %-10s  %s".formatted(
-                time(occurrence.at()), occurrence.entity(),
+                TIME.format(occurrence.at().atZone(zone)), occurrence.entity(),
                 (occurrence instanceof Occurrence.Asked ? ASKED : "") + clean(occurrence)));
-    }
-
-    private String time(Instant at) {
-        return TIME.format(at.atZone(zone));
     }
 
     private static String clean(Occurrence occurrence) {

@@ -18,6 +18,7 @@ import dev.holdfast.view.read.LastOutages.Outage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -31,7 +32,7 @@ public final class GuestLines {
                 .column("GUEST", GuestState::name)
                 .column("PHASE", guest -> isOutdated(overview, guest) ? "ran" : GuestPlace.of(guest).phase())
                 .column("NODE", guest -> GuestPlace.of(guest).node())
-                .column("EPOCH", guest -> text(GuestPlace.of(guest).epoch()))
+                .column("EPOCH", guest -> Objects.toString(GuestPlace.of(guest).epoch(), null))
                 .column("ANSWERS", guest -> answers(overview, guest))
                 .column("ADDRESS", GuestLines::address)
                 .column("RPO", guest -> overview.recoveryPoint(guest).map(Span::of).orElse(null))
@@ -48,10 +49,6 @@ public final class GuestLines {
     public static String address(GuestState guest) {
         String own = guest.spec().address();
         return (own == null ? "its node" : own) + ":" + guest.spec().port();
-    }
-
-    private static String text(Object value) {
-        return value == null ? null : value.toString();
     }
 
     private static String answers(Overview overview, GuestState guest) {

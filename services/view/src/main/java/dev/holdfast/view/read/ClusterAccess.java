@@ -276,8 +276,7 @@ public final class ClusterAccess implements AutoCloseable {
         } catch (ExecutionException | KafkaException noAnswer) {
             ClosedMeanwhile.refuse(cluster);
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted");
+            throw Failure.interrupted();
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The last outage of each guest, and how long people had no answer: from the last answer to the first one after, not by log
@@ -58,20 +59,6 @@ public final class LastOutages {
 
     /** What other topics say of the moments at which an outage began and ended. */
     interface Moments {
-
-        /** Nothing is known. */
-        Moments NONE = new Moments() {
-
-            @Override
-            public Optional<Reading> reported(Decision decision) {
-                return Optional.empty();
-            }
-
-            @Override
-            public Optional<Reading> lastBeat(Runner runner, Decision decision) {
-                return Optional.empty();
-            }
-        };
 
         /** When the guest had answered last, as the report says that led to the decision; empty if that is not known. */
         Optional<Reading> reported(Decision decision);
@@ -124,20 +111,24 @@ public final class LastOutages {
             return all(moments);
         } catch (Failure unreadable) {
             // How long they were is not worth the rest of what is shown.
-            return all(Moments.NONE);
+            return unmeasured();
         }
     }
 
     /** The newest of each guest, without how long it was silent. Reads nothing. */
     public Map<String, Outage> unmeasured() {
-        return all(Moments.NONE);
+        return outages(_ -> null);
     }
 
     /** The newest of each guest. */
     Map<String, Outage> all(Moments moments) {
+        return outages(outage -> silent(outage, moments).orElse(null));
+    }
+
+    private Map<String, Outage> outages(Function<Ended, Duration> silent) {
         Map<String, Outage> all = new HashMap<>();
         ended.forEach((guest, outage) -> all.put(guest, new Outage(
-                (GuestRecovered) outage.over().event(), silent(outage, moments).orElse(null), outage.cause())));
+                (GuestRecovered) outage.over().event(), silent.apply(outage), outage.cause())));
         return all;
     }
 

@@ -8,7 +8,6 @@ import dev.holdfast.core.node.Runner;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ final class OutageMoments implements LastOutages.Moments, AutoCloseable {
         for (Received received : before(decision.cause().logOffset())) {
             Optional<Heartbeat> beat = beat(received, clocks);
             if (beat.isPresent() && life(beat.get()).equals(life)) {
-                last = new Reading(at(received), clocks);
+                last = new Reading(received.origin().recordedAt(), clocks);
             }
         }
         return Optional.ofNullable(last);
@@ -88,10 +87,6 @@ final class OutageMoments implements LastOutages.Moments, AutoCloseable {
 
     private static String life(Heartbeat beat) {
         return beat.node() + "/" + beat.incarnation();
-    }
-
-    private static Instant at(Received received) {
-        return received.origin().recordedAt();
     }
 
     private List<Received> before(long offset) {
