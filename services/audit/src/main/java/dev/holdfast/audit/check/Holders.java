@@ -21,7 +21,7 @@ final class Holders {
     /** Begins anew with what a checkpoint says. */
     void reset(ClusterState state) {
         byGuest.clear();
-        state.guests().forEach((name, guest) -> guest.runners().forEach(runner -> of(name).add(text(runner))));
+        state.guests().forEach((name, guest) -> guest.runners().forEach(runner -> of(name).add(runner.toString())));
     }
 
     /** Takes a decision, and says what is wrong if it lets a second one hold a guest. */
@@ -31,7 +31,7 @@ final class Holders {
                 added(start.guest(), new Runner(start.node(), start.incarnation(), start.epoch()), "is started on");
             case GuestEvent.RunnerFound found -> added(found.guest(), found.runner(), "is found on");
             case GuestEvent.RunnerDischarged discharged -> {
-                of(discharged.guest()).remove(text(discharged.runner()));
+                of(discharged.guest()).remove(discharged.runner().toString());
                 yield Optional.empty();
             }
             case GuestEvent.GuestRemoved removed -> {
@@ -45,8 +45,8 @@ final class Holders {
     private Optional<String> added(String guest, Runner runner, String how) {
         Set<String> holders = of(guest);
         Set<String> others = new TreeSet<>(holders);
-        others.remove(text(runner));
-        holders.add(text(runner));
+        others.remove(runner.toString());
+        holders.add(runner.toString());
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of("guest " + guest + " " + how + " " + runner + " while it may run on "
@@ -55,9 +55,5 @@ final class Holders {
 
     private Set<String> of(String guest) {
         return byGuest.computeIfAbsent(guest, unused -> new TreeSet<>());
-    }
-
-    private static String text(Runner runner) {
-        return runner.toString();
     }
 }

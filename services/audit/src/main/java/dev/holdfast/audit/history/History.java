@@ -90,7 +90,7 @@ public final class History {
 
     /** The receipts of all outages, oldest first. */
     public List<Receipt> receipts() {
-        return answer(indexed -> new IndexedReceipts(indexed.journal(), indexed.index()).all(), Receipts::of);
+        return receipts(_ -> true, Integer.MAX_VALUE);
     }
 
     /** The newest receipts of the outages whose last decision is wanted, oldest first. */

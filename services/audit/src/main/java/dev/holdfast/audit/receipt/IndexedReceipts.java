@@ -47,13 +47,6 @@ public final class IndexedReceipts {
         this.index = index;
     }
 
-    /** All of them, oldest first. */
-    public List<Receipt> all() {
-        return of(index.kept().stream()
-                .filter(each -> each.event() instanceof GuestRecovered)
-                .toList());
-    }
-
     /** The newest of those whose last decision is wanted, oldest first. */
     public List<Receipt> newest(Predicate<Decision> wanted, int most) {
         return of(index.kept().reversed().stream()

@@ -145,13 +145,10 @@ final class Comparison {
         } else if (state.equals(stated)) {
             checkpoints++;
         } else {
-            fault("checkpoint that ends at entry " + entry + " differs from the replayed state: " + difference(stated));
+            fault("checkpoint that ends at entry " + entry + " differs from the replayed state: "
+                    + String.join(", ", StateEntities.changed(state, stated).keySet()));
             state = stated;
         }
-    }
-
-    private String difference(ClusterState stated) {
-        return String.join(", ", StateEntities.changed(state, stated).keySet());
     }
 
     private void missingAreMismatches(long entry) {

@@ -78,20 +78,12 @@ public final class SeekableJournal {
 
     /** The first tick that is kept; {@link Long#MAX_VALUE} for none. */
     public long firstTick() {
-        return from(begin())
-                .filter(SeekableJournal::isTick)
-                .findFirst()
-                .map(this::remember)
-                .orElse(Long.MAX_VALUE);
+        return firstTickAmong(from(begin())).orElse(Long.MAX_VALUE);
     }
 
     /** The last tick; -1 for none. */
     public long lastTick() {
-        return before(end())
-                .filter(SeekableJournal::isTick)
-                .findFirst()
-                .map(this::remember)
-                .orElse(-1L);
+        return firstTickAmong(before(end())).orElse(-1L);
     }
 
     /** The entries from that offset on. Records that are no entries are skipped. */
@@ -211,11 +203,7 @@ public final class SeekableJournal {
             // Heartbeats are spread almost evenly. Every third step halves the range, in case they are not.
             double share = step % 3 == 0 ? 0.5 : (double) (tick - below.getKey()) / (above.getKey() - below.getKey());
             long guess = Math.clamp(low + (long) (share * (high - low)), low + Pages.SIZE, high - Pages.SIZE);
-            long met = from(guess)
-                    .filter(SeekableJournal::isTick)
-                    .findFirst()
-                    .map(this::remember)
-                    .orElse(Long.MAX_VALUE);
+            long met = firstTickAmong(from(guess)).orElse(Long.MAX_VALUE);
             if (met < below.getKey()) {
                 throw new IndexMismatch("the heartbeat log started again at a lower offset");
             }
@@ -248,6 +236,10 @@ public final class SeekableJournal {
             }
         }
         throw new IndexMismatch("decision " + decision.sequence() + " is not at its place in the journal");
+    }
+
+    private Optional<Long> firstTickAmong(Stream<Found> entries) {
+        return entries.filter(SeekableJournal::isTick).findFirst().map(this::remember);
     }
 
     private long remember(Found found) {

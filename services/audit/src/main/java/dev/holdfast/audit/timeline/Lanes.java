@@ -274,13 +274,9 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             }
             return switch (guest.phase()) {
                 case GuestPhase.Running running -> running.answering() && isLive(state, running) ? Kind.WELL : Kind.UNCERTAIN;
-                case GuestPhase.Idle idle -> Kind.DOWN;
-                case GuestPhase.Errored errored -> Kind.DOWN;
-                case GuestPhase.Promoting promoting -> Kind.UNCERTAIN;
-                case GuestPhase.Promoted promoted -> Kind.UNCERTAIN;
-                case GuestPhase.Starting starting -> Kind.UNCERTAIN;
-                case GuestPhase.Stopping stopping -> Kind.UNCERTAIN;
-                case GuestPhase.Handing handing -> Kind.UNCERTAIN;
+                case GuestPhase.Idle _, GuestPhase.Errored _ -> Kind.DOWN;
+                case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Starting _, GuestPhase.Stopping _,
+                        GuestPhase.Handing _ -> Kind.UNCERTAIN;
             };
         }
 

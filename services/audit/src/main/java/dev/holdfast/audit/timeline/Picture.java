@@ -70,7 +70,7 @@ public final class Picture {
     }
 
     private void axis(int height) {
-        Duration step = step();
+        Duration step = STEPS.stream().filter(each -> spanMillis / each.toMillis() <= TICKS).findFirst().orElse(STEPS.getLast());
         long first = Math.floorDiv(lanes.from().toEpochMilli(), step.toMillis()) * step.toMillis();
         DateTimeFormatter format = DateTimeFormatter.ofPattern(
                 step.toDays() >= 1 ? "d MMM" : step.toMinutes() >= 1 ? "HH:mm" : "HH:mm:ss", Locale.ROOT).withZone(zone);
@@ -82,15 +82,6 @@ public final class Picture {
                 text(x + 3, TOP - 14, format.format(instant), "fill=\"#555\"");
             }
         }
-    }
-
-    private Duration step() {
-        for (Duration step : STEPS) {
-            if (spanMillis / step.toMillis() <= TICKS) {
-                return step;
-            }
-        }
-        return STEPS.getLast();
     }
 
     private void lane(Lane lane, int y) {

@@ -67,9 +67,7 @@ final class SupposedWorld {
             nodes = new TreeMap<>();
             before.nodes().values().forEach(node -> resume(before, node));
             // Timers of the recorded guests may quote their beats: they are there as if they had never beaten.
-            Map<String, NodeState> all = new TreeMap<>(nodes);
-            supposition.without().forEach(name -> all.put(name, NodeState.absent(name)));
-            nodes = all;
+            supposition.without().forEach(name -> nodes.put(name, NodeState.absent(name)));
         }
         if (before.settings() != null) {
             versions.put(before.settings().version(), before.settings().timing());

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Answers why, over what a journal tells up to a moment. */
 public final class Why {
@@ -105,10 +106,7 @@ public final class Why {
 
     /** Names that can be asked about: guests, then nodes. */
     public List<String> names() {
-        Set<String> names = new TreeSet<>(state.guests().keySet());
-        List<String> ordered = new ArrayList<>(names);
-        state.nodes().keySet().stream().filter(node -> !names.contains(node)).forEach(ordered::add);
-        return ordered;
+        return Stream.concat(state.guests().keySet().stream().sorted(), state.nodes().keySet().stream()).distinct().toList();
     }
 
     /** The decision of that number; empty if it is not told of. */
@@ -147,16 +145,9 @@ public final class Why {
                 .filter(decision -> decision.event() instanceof NodeEvent.NodeFenced)
                 .reduce((one, other) -> other)
                 .orElse(about.isEmpty() ? null : about.getLast());
-        List<Decision> chain = new ArrayList<>();
-        if (answer != null) {
-            int at = about.indexOf(answer);
-            chain.addAll(about.subList(Math.max(0, at - BEFORE), at));
-            around(answer).stream().filter(decision -> !chain.contains(decision)).forEach(chain::add);
-            about.stream()
-                    .filter(decision -> decision.sequence() > answer.sequence() && !chain.contains(decision))
-                    .forEach(chain::add);
-        }
-        chain.sort(Comparator.comparing(Decision::sequence));
+        List<Decision> chain = answer == null
+                ? List.of()
+                : inOrder(about.subList(Math.max(0, about.indexOf(answer) - BEFORE), about.size()), around(answer));
         return explanation(name, answer, chain, List.of(), standing(state.node(name)));
     }
 
@@ -180,20 +171,9 @@ public final class Why {
         if (about.isEmpty()) {
             return new Explanation(guest.name(), null, List.of(), WhyNot.refusals(state, guest), standing(guest));
         }
-        Decision answer = about.getLast();
-        for (Decision decision : about) {
-            if (decides(decision.event())) {
-                answer = decision;
-            }
-        }
-        int begin = beginOf(about);
-        List<Decision> chain = new ArrayList<>(about.subList(begin, about.size()));
-        fencesBehind(chain).forEach(fence -> {
-            if (!chain.contains(fence)) {
-                chain.add(fence);
-            }
-        });
-        chain.sort(Comparator.comparing(Decision::sequence));
+        Decision answer = about.reversed().stream().filter(decision -> decides(decision.event())).findFirst().orElse(about.getLast());
+        List<Decision> story = about.subList(beginOf(about), about.size());
+        List<Decision> chain = inOrder(story, fencesBehind(story));
         return explanation(guest.name(), answer, chain, WhyNot.refusals(state, guest), standing(guest));
     }
 
@@ -337,6 +317,10 @@ public final class Why {
             }
         }
         return chain;
+    }
+
+    private static List<Decision> inOrder(List<Decision> some, List<Decision> more) {
+        return Stream.concat(some.stream(), more.stream()).distinct().sorted(Comparator.comparing(Decision::sequence)).toList();
     }
 
     /** The beginning and the end of what is too long to be read. */
