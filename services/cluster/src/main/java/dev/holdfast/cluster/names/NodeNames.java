@@ -28,15 +28,6 @@ public final class NodeNames extends InetAddressResolverProvider {
         cluster.nodes().forEach(node -> ADDRESSES.put(cluster.hostOf(node), cluster.addressOf(node)));
     }
 
-    private static byte[] bytes(String address) {
-        String[] octets = address.split("\\.");
-        byte[] bytes = new byte[octets.length];
-        for (int i = 0; i < octets.length; i++) {
-            bytes[i] = (byte) Integer.parseInt(octets[i]);
-        }
-        return bytes;
-    }
-
     @Override
     public InetAddressResolver get(Configuration configuration) {
         InetAddressResolver builtin = configuration.builtinResolver();
@@ -48,7 +39,7 @@ public final class NodeNames extends InetAddressResolverProvider {
                     return builtin.lookupByName(host, policy);
                 }
                 if (Addresses.isLiteral(address)) {
-                    return Stream.of(InetAddress.getByAddress(host, bytes(address)));
+                    return Stream.of(InetAddress.getByAddress(host, InetAddress.ofLiteral(address).getAddress()));
                 }
                 List<InetAddress> found = new ArrayList<>();
                 for (InetAddress each : builtin.lookupByName(address, policy).toList()) {

@@ -1,9 +1,9 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -85,9 +85,7 @@ public record FileBundle(Map<String, String> entries) {
     /** Forces a file or a folder with all in it to disk, and its name too. */
     public static void sync(Path top) throws IOException {
         for (Path path : Stream.concat(tree(top).stream(), Stream.of(top.getParent())).toList()) {
-            try (FileChannel channel = FileChannel.open(path)) {
-                channel.force(true);
-            }
+            Durable.sync(path);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.setup.pairing;
 
+import dev.holdfast.messaging.security.SocketDeadline;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -91,9 +91,7 @@ public final class Invitation implements AutoCloseable {
 
     /** The deadline is for the whole handshake: a stranger who sends a byte now and then keeps no place. */
     private void verify(Socket socket) {
-        CompletableFuture<Void> deadline = CompletableFuture.runAsync(
-                () -> Channel.close(socket), CompletableFuture.delayedExecutor(Channel.HANDSHAKE.toSeconds(), TimeUnit.SECONDS));
-        try {
+        try (SocketDeadline _ = new SocketDeadline(() -> Channel.close(socket), Channel.HANDSHAKE)) {
             offer(new Channel(tls.handshake(socket)));
         } catch (IOException stranger) {
             Channel.close(socket);
@@ -101,7 +99,6 @@ public final class Invitation implements AutoCloseable {
                 warn.accept("Refused " + socket.getInetAddress().getHostAddress() + ": it did not give the correct code.");
             }
         } finally {
-            deadline.cancel(false);
             handshakes.release();
         }
     }
