@@ -35,11 +35,6 @@ public final class RegistryView {
         this.ids = ids;
     }
 
-    /** Answers a request that has no body. */
-    public Answer answer(String method, String path) {
-        return answer(method, path, "");
-    }
-
     /**
      * Answers a request; never throws for what is asked.
      *

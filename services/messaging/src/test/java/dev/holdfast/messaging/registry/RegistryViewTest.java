@@ -28,7 +28,7 @@ class RegistryViewTest {
     private final RegistryView view = new RegistryView(CATALOGUE, SchemaIds.derived(CATALOGUE));
 
     private JsonNode get(String path) throws IOException {
-        Answer answer = view.answer("GET", path);
+        Answer answer = view.answer("GET", path, "");
         assertThat(answer.status()).as(path).isEqualTo(200);
         return new ObjectMapper().readTree(answer.json());
     }
@@ -63,15 +63,15 @@ class RegistryViewTest {
         "/mode                                            | {\"mode\":\"READONLY\"}",
     })
     void whatAKafkaUiAsksIsAnswered(String path, String json) {
-        assertThat(view.answer("GET", path)).isEqualTo(new Answer(200, json));
+        assertThat(view.answer("GET", path, "")).isEqualTo(new Answer(200, json));
     }
 
     @Test
     void everyVersionOfASubjectIsListedHoweverItsNameIsWritten() {
         String all = IntStream.rangeClosed(1, BEATS.version()).boxed().toList().toString().replace(" ", "");
 
-        assertThat(view.answer("GET", "/subjects/node.heartbeats-value/versions")).isEqualTo(new Answer(200, all));
-        assertThat(view.answer("GET", "/subjects/node%2Eheartbeats-value/versions")).isEqualTo(new Answer(200, all));
+        assertThat(view.answer("GET", "/subjects/node.heartbeats-value/versions", "")).isEqualTo(new Answer(200, all));
+        assertThat(view.answer("GET", "/subjects/node%2Eheartbeats-value/versions", "")).isEqualTo(new Answer(200, all));
     }
 
     @Test
@@ -90,7 +90,7 @@ class RegistryViewTest {
         "/subjects/node.heartbeats-value/%zz              | 404   | HTTP 404 Not Found",
     })
     void whatIsNotThereIsAnsweredWithConfluentsErrorCode(String path, int code, String message) throws IOException {
-        Answer answer = view.answer("GET", path);
+        Answer answer = view.answer("GET", path, "");
         assertThat(answer.status()).isEqualTo(404);
         JsonNode body = new ObjectMapper().readTree(answer.json());
         assertThat(body.get("error_code").asInt()).isEqualTo(code);
@@ -100,7 +100,7 @@ class RegistryViewTest {
     @ParameterizedTest
     @ValueSource(strings = {"POST", "PUT", "DELETE", "PATCH"})
     void aWriteIsRefusedWithASentence(String method) {
-        Answer answer = view.answer(method, "/subjects/node.heartbeats-value/versions");
+        Answer answer = view.answer(method, "/subjects/node.heartbeats-value/versions", "");
         assertThat(answer.status()).isEqualTo(405);
         assertThat(answer.json()).contains("this registry is read-only");
     }
@@ -110,8 +110,8 @@ class RegistryViewTest {
         RegisteredSchemas registered = new RegisteredSchemas(
                 1, "http://registry", List.of(new RegisteredSchema(BEATS.subject(), BEATS.version(), BEATS.id(), 12)));
         RegistryView given = new RegistryView(CATALOGUE, SchemaIds.given(CATALOGUE, registered));
-        assertThat(given.answer("GET", "/schemas/ids/12")).isEqualTo(given.answer("GET", "/schemas/ids/" + BEATS.id()));
-        assertThat(given.answer("GET", "/subjects/node.heartbeats-value/versions/latest").json()).contains("\"id\":12,");
+        assertThat(given.answer("GET", "/schemas/ids/12", "")).isEqualTo(given.answer("GET", "/schemas/ids/" + BEATS.id(), ""));
+        assertThat(given.answer("GET", "/subjects/node.heartbeats-value/versions/latest", "").json()).contains("\"id\":12,");
     }
 
     @Test
@@ -119,7 +119,7 @@ class RegistryViewTest {
         for (String subject : CATALOGUE.subjects()) {
             for (PublishedSchema each : CATALOGUE.versions(subject)) {
                 assertThat(view.answer("POST", "/subjects/" + subject + "?deleted=true", asking(each.schema().toString() + " ")))
-                        .isEqualTo(view.answer("GET", "/subjects/" + subject + "/versions/" + each.version()));
+                        .isEqualTo(view.answer("GET", "/subjects/" + subject + "/versions/" + each.version(), ""));
             }
         }
     }
