@@ -1,11 +1,13 @@
 package dev.holdfast.node.agent;
 
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -23,22 +25,24 @@ public final class BrokerClients implements KafkaClients {
     /** The uses that follow decisions or orders for as long as they live. Others ask and close, and would wait for their last fetch. */
     private static final Set<String> QUIET_READERS = Set.of("decisions", "decision-news", "guest-commands", "replica-commands");
 
-    private final Function<ServiceName, ClientSettings> byService;
+    private final NodeConfig config;
+    private final NodeFolder folder;
     private final ClientSettings settings;
 
-    private BrokerClients(Function<ServiceName, ClientSettings> byService, ServiceName service) {
-        this.byService = byService;
-        this.settings = byService.apply(service);
+    /** Those of one service; the others' are had by {@link #of(ServiceName)}. */
+    public BrokerClients(NodeConfig config, NodeFolder folder, ServiceName service) {
+        this.config = config;
+        this.folder = folder;
+        this.settings = new ClientSettings(config.cluster().brokers(), config.node(), Access.of(config, folder, service));
     }
 
-    /** Those of one service; the others' are had by {@link #of(ServiceName)}. */
-    public static BrokerClients of(Function<ServiceName, ClientSettings> byService, ServiceName service) {
-        return new BrokerClients(byService, service);
+    public ClientSettings settings() {
+        return settings;
     }
 
     @Override
     public KafkaClients of(ServiceName service) {
-        return new BrokerClients(byService, service);
+        return new BrokerClients(config, folder, service);
     }
 
     @Override

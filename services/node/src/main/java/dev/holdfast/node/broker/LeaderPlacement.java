@@ -2,10 +2,9 @@ package dev.holdfast.node.broker;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.node.NodeService;
+import dev.holdfast.node.agent.BrokerClients;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collection;
@@ -67,9 +66,7 @@ public final class LeaderPlacement implements NodeService {
     }
 
     private void run() {
-        ClientSettings clients = new ClientSettings(
-                config.cluster().brokers(), config.node(), Access.of(config, folder, ServiceName.BROKER));
-        try (Admin admin = Admin.create(clients.admin(name()))) {
+        try (Admin admin = new BrokerClients(config, folder, ServiceName.BROKER).admin(name())) {
             long lookedAt = System.nanoTime();
             while (true) {
                 Thread.sleep(BETWEEN_LOOKS);

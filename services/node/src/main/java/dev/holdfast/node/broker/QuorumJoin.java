@@ -5,10 +5,9 @@ import dev.holdfast.broker.BrokerStorage;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
-import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.node.NodeService;
+import dev.holdfast.node.agent.BrokerClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +65,7 @@ public final class QuorumJoin implements NodeService {
     }
 
     private void run() {
-        try (Admin admin = Admin.create(clients().admin(name()))) {
+        try (Admin admin = new BrokerClients(config, folder, ServiceName.BROKER).admin(name())) {
             Uuid own = BrokerStorage.directoryId(folder.kafka());
             while (!isDone(admin, own)) {
                 Thread.sleep(BETWEEN_TRIES);
@@ -77,11 +76,6 @@ public final class QuorumJoin implements NodeService {
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private ClientSettings clients() {
-        return new ClientSettings(
-                config.cluster().brokers(), config.node(), Access.of(config, folder, ServiceName.BROKER));
     }
 
     private boolean isDone(Admin admin, Uuid own) throws InterruptedException {

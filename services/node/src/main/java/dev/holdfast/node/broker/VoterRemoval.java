@@ -2,9 +2,8 @@ package dev.holdfast.node.broker;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.node.agent.BrokerClients;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -17,19 +16,11 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class VoterRemoval {
 
-    private final NodeConfig config;
-    private final NodeFolder folder;
-
-    public VoterRemoval(NodeConfig config, NodeFolder folder) {
-        this.config = config;
-        this.folder = folder;
-    }
+    private VoterRemoval() {}
 
     /** @throws IOException if the other brokers do not do it; it can be tried again */
-    public void take() throws IOException, InterruptedException {
-        ClientSettings clients = new ClientSettings(
-                config.cluster().brokers(), config.node(), Access.of(config, folder, ServiceName.BROKER));
-        try (Admin admin = Admin.create(clients.admin("lost-vote"))) {
+    public static void take(NodeConfig config, NodeFolder folder) throws IOException, InterruptedException {
+        try (Admin admin = new BrokerClients(config, folder, ServiceName.BROKER).admin("lost-vote")) {
             for (QuorumInfo.ReplicaState voter : admin.describeMetadataQuorum().quorumInfo().get().voters()) {
                 if (voter.replicaId() == config.id()) {
                     admin.removeRaftVoter(config.id(), voter.replicaDirectoryId()).all().get();

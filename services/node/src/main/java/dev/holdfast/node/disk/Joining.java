@@ -104,7 +104,7 @@ final class Joining {
         if (present.directory() == null) {
             present = present.giveUp(broker.directoryId(), folder.machine());
         }
-        new VoterRemoval(config, folder).take();
+        VoterRemoval.take(config, folder);
         broker.makeAnew(present.directory());
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.node.disk;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
@@ -13,7 +12,6 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.encoding.SchemaIds;
-import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.Source;
@@ -56,10 +54,7 @@ final class PeerLog {
     /** As recovery, which may ask things of the cluster for its node. */
     PeerLog(NodeConfig config, NodeFolder folder) {
         this.config = config;
-        this.clients = BrokerClients.of(
-                service -> new ClientSettings(
-                        config.cluster().brokers(), config.node(), Access.of(config, folder, service)),
-                ServiceName.RECOVERY);
+        this.clients = new BrokerClients(config, folder, ServiceName.RECOVERY);
         this.log = new ClusterLog(clients, new RecordDecoder(codecs));
     }
 

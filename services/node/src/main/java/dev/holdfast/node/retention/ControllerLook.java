@@ -2,9 +2,7 @@ package dev.holdfast.node.retention;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.KafkaClients;
 import java.util.concurrent.ExecutionException;
@@ -19,10 +17,7 @@ final class ControllerLook implements Look {
     private final Retention retention;
 
     ControllerLook(NodeConfig config, NodeFolder folder) {
-        KafkaClients clients = BrokerClients.of(
-                service -> new ClientSettings(
-                        config.cluster().brokers(), config.node(), Access.of(config, folder, service)),
-                ServiceName.BROKER);
+        KafkaClients clients = new BrokerClients(config, folder, ServiceName.BROKER);
         this.id = config.id();
         this.beats = new NewestBeats(clients);
         this.admin = clients.admin("retention");

@@ -45,8 +45,7 @@ public final class LoneBroker implements NodeService {
         SchemaCatalogue schemas = SchemaCatalogue.load();
         SchemaIds ids = SchemaIds.awaited(schemas);
         RecordDecoder decoder = new RecordDecoder(new Codecs(ids));
-        KafkaClients clients =
-                BrokerClients.of(service -> NodeBeans.settings(config, folder, service), ServiceName.BROKER);
+        KafkaClients clients = new BrokerClients(config, folder, ServiceName.BROKER);
         ClusterLog log = new ClusterLog(clients, decoder);
         idsFirst = new IdsFirst(ids, () -> log.schemasInForce(schemas));
         watch = new DecisionWatch(decoder, _ -> {}, idsFirst::follow, System::nanoTime);

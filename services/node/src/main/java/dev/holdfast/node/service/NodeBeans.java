@@ -7,7 +7,6 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.cluster.node.DecisionWatch;
-import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.event.Decision;
@@ -27,7 +26,6 @@ import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.MachineClock;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
-import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.Source;
@@ -110,7 +108,7 @@ final class NodeBeans {
     QuorumService quorum(NodeConfig config, NodeFolder folder, Codecs codecs) {
         return new QuorumService(
                 new QuorumSettings(
-                        config.cluster().name(), config.node(), settings(config, folder, ServiceName.QUORUM),
+                        config.cluster().name(), config.node(), new BrokerClients(config, folder, ServiceName.QUORUM).settings(),
                         folder.root().resolve("streams")),
                 codecs);
     }
@@ -135,12 +133,7 @@ final class NodeBeans {
 
     @Singleton
     KafkaClients kafkaClients(NodeConfig config, NodeFolder folder, NodeServices.Present services) {
-        return BrokerClients.of(service -> settings(config, folder, service), services.first());
-    }
-
-    static ClientSettings settings(NodeConfig config, NodeFolder folder, ServiceName service) {
-        return new ClientSettings(
-                config.cluster().brokers(), config.node(), Access.of(config, folder, service));
+        return new BrokerClients(config, folder, services.first());
     }
 
     @Singleton
