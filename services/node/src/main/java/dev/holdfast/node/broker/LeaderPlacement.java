@@ -3,7 +3,7 @@ package dev.holdfast.node.broker;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.node.NodeService;
+import dev.holdfast.node.ThreadService;
 import dev.holdfast.node.agent.BrokerClients;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * a client that reaches it sees no error, and asks it alone for newer metadata, because Kafka's clients prefer a
  * connection that stands ({@code NetworkClient.leastLoadedNode}).
  */
-public final class LeaderPlacement implements NodeService {
+public final class LeaderPlacement extends ThreadService {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderPlacement.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     /**
@@ -45,27 +45,17 @@ public final class LeaderPlacement implements NodeService {
     private final NodeConfig config;
     private final NodeFolder folder;
     private final VoterCopies copies;
-    private final Thread thread;
     private boolean areTopicsShort;
 
     public LeaderPlacement(NodeConfig config, NodeFolder folder) {
+        super("leader-placement");
         this.config = config;
         this.folder = folder;
         this.copies = new VoterCopies(config.cluster().voters().size());
-        this.thread = Thread.ofPlatform().daemon().name(name()).unstarted(this::run);
     }
 
     @Override
-    public String name() {
-        return "leader-placement";
-    }
-
-    @Override
-    public void start() {
-        thread.start();
-    }
-
-    private void run() {
+    protected void run() throws InterruptedException {
         try (Admin admin = new BrokerClients(config, folder, ServiceName.BROKER).admin(name())) {
             long lookedAt = System.nanoTime();
             while (true) {
@@ -78,8 +68,6 @@ public final class LeaderPlacement implements NodeService {
                     lookedAt = System.nanoTime();
                 }
             }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -134,10 +122,5 @@ public final class LeaderPlacement implements NodeService {
     private boolean mayMove(Admin admin) throws ExecutionException, InterruptedException {
         return admin.describeMetadataQuorum().quorumInfo().get().leaderId() == config.id()
                 && admin.listPartitionReassignments().reassignments().get().isEmpty();
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
     }
 }

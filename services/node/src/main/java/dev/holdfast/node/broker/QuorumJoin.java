@@ -6,7 +6,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.node.NodeService;
+import dev.holdfast.node.ThreadService;
 import dev.holdfast.node.agent.BrokerClients;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,16 +28,16 @@ import org.slf4j.LoggerFactory;
  * all of that quorum's log. Only a node that was made to do so does it, and only while nobody of its id is a voter: a
  * machine that was replaced must not push its successor out.
  */
-public final class QuorumJoin implements NodeService {
+public final class QuorumJoin extends ThreadService {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumJoin.class);
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(2);
 
     private final NodeConfig config;
     private final NodeFolder folder;
     private final Path mark;
-    private Thread thread;
 
     public QuorumJoin(NodeConfig config, NodeFolder folder) {
+        super("quorum-join");
         this.config = config;
         this.folder = folder;
         this.mark = mark(folder);
@@ -53,18 +53,10 @@ public final class QuorumJoin implements NodeService {
     }
 
     @Override
-    public String name() {
-        return "quorum-join";
-    }
-
-    @Override
-    public void start() {
-        if (Files.exists(mark)) {
-            thread = Thread.ofPlatform().daemon().name(name()).start(this::run);
+    protected void run() throws InterruptedException {
+        if (!Files.exists(mark)) {
+            return;
         }
-    }
-
-    private void run() {
         try (Admin admin = new BrokerClients(config, folder, ServiceName.BROKER).admin(name())) {
             Uuid own = BrokerStorage.directoryId(folder.kafka());
             while (!isDone(admin, own)) {
@@ -73,8 +65,6 @@ public final class QuorumJoin implements NodeService {
             Files.deleteIfExists(mark);
         } catch (IOException failed) {
             LOG.error("this node's controller cannot become a voter: {}", failed.toString());
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -98,13 +88,6 @@ public final class QuorumJoin implements NodeService {
         } catch (ExecutionException | KafkaException notYet) {
             LOG.info("this node's controller is no voter yet, trying again: {}", String.valueOf(notYet.getMessage()));
             return false;
-        }
-    }
-
-    @Override
-    public void close() {
-        if (thread != null) {
-            thread.interrupt();
         }
     }
 }

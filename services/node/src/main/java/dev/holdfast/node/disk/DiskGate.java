@@ -4,7 +4,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.ServiceName;
-import dev.holdfast.node.NodeService;
+import dev.holdfast.node.ThreadService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Lets a node's process go on only with a disk that has not gone back. Of several processes of a node one sees to it, that of the
  * broker, and the others wait while it has the node join anew.
  */
-public final class DiskGate implements NodeService {
+public final class DiskGate extends ThreadService {
 
     private static final Duration LOOK = Duration.ofMillis(500);
 
@@ -25,7 +25,6 @@ public final class DiskGate implements NodeService {
     private final boolean hasHttpPort;
     private final Runnable onOlderDisk;
     private Optional<EarlyAnswers> answers = Optional.empty();
-    private Thread watching;
 
     /**
      * @param services those of this process
@@ -33,6 +32,7 @@ public final class DiskGate implements NodeService {
      *     process, and the next one passes here again
      */
     public DiskGate(NodeConfig config, NodeFolder folder, Set<ServiceName> services, Runnable onOlderDisk) {
+        super("disk-gate");
         this.config = config;
         this.folder = folder;
         this.hasHttpPort = services.contains(ServiceName.HEARTBEAT);
@@ -68,33 +68,18 @@ public final class DiskGate implements NodeService {
         new DiskProof(config, folder, waitsFor).await();
     }
 
-    @Override
-    public String name() {
-        return "disk-gate";
-    }
-
     /** The broker serves: the services answer from now on. */
     @Override
     public void start() {
         answers.ifPresent(EarlyAnswers::close);
-        watching = Thread.ofPlatform().daemon().name(name()).start(this::watch);
-    }
-
-    private void watch() {
-        try {
-            while (!JoinAnew.isPending(folder.machine())) {
-                Thread.sleep(LOOK);
-            }
-            onOlderDisk.run();
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-        }
+        super.start();
     }
 
     @Override
-    public void close() {
-        if (watching != null) {
-            watching.interrupt();
+    protected void run() throws InterruptedException {
+        while (!JoinAnew.isPending(folder.machine())) {
+            Thread.sleep(LOOK);
         }
+        onOlderDisk.run();
     }
 }

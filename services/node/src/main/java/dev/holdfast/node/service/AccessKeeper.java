@@ -7,7 +7,7 @@ import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessTopic;
-import dev.holdfast.node.NodeService;
+import dev.holdfast.node.ThreadService;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps a node's folder {@code security} up to date: renews its certificates, and follows the access list on the log. */
-public final class AccessKeeper implements NodeService {
+public final class AccessKeeper extends ThreadService {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccessKeeper.class);
     private static final Duration BETWEEN_RENEWALS = Duration.ofSeconds(10);
@@ -26,9 +26,9 @@ public final class AccessKeeper implements NodeService {
     private final NodeConfig config;
     private final NodeSecrets secrets;
     private final OwnCertificates certificates;
-    private final Thread follower = Thread.ofPlatform().daemon().name("access-list").unstarted(this::follow);
 
     private AccessKeeper(NodeConfig config, NodeSecrets secrets) {
+        super("access-list");
         this.config = config;
         this.secrets = secrets;
         this.certificates = new OwnCertificates(config.cluster(), config.node(), secrets);
@@ -58,24 +58,15 @@ public final class AccessKeeper implements NodeService {
     }
 
     @Override
-    public String name() {
-        return follower.getName();
-    }
-
-    @Override
-    public void start() {
-        follower.start();
-    }
-
-    private void follow() {
+    protected void run() {
         ClientSettings clients = new ClientSettings(
                 config.cluster().brokers(), config.node(), secrets.of(config.isVoter() ? ServiceName.BROKER : ServiceName.HEARTBEAT));
         String said = "";
-        while (!follower.isInterrupted()) {
+        while (!Thread.currentThread().isInterrupted()) {
             try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(clients.reader(name()))) {
                 follow(new AccessTopic(consumer));
             } catch (IOException | RuntimeException failed) {
-                if (!follower.isInterrupted() && !said.equals(failed.getClass().getName())) {
+                if (!Thread.currentThread().isInterrupted() && !said.equals(failed.getClass().getName())) {
                     LOG.warn("cannot read updates of the access list at present: {}", failed.toString());
                     said = failed.getClass().getName();
                 }
@@ -86,7 +77,7 @@ public final class AccessKeeper implements NodeService {
 
     private void follow(AccessTopic topic) throws IOException {
         long applied = secrets.accessList().version();
-        while (!follower.isInterrupted()) {
+        while (!Thread.currentThread().isInterrupted()) {
             AccessList list = topic.readToEnd();
             if (list.version() > applied) {
                 certificates.apply(list, Instant.now());
@@ -95,10 +86,5 @@ public final class AccessKeeper implements NodeService {
             }
             LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         }
-    }
-
-    @Override
-    public void close() {
-        follower.interrupt();
     }
 }
