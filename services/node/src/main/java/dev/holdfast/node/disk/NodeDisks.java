@@ -5,6 +5,9 @@ import dev.holdfast.broker.PeerDisks;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.node.process.Poller;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
+import dev.holdfast.storage.zfs.pool.PoolDevices;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,31 +23,37 @@ public final class NodeDisks implements AutoCloseable {
     /** Clients wait while the disk of the log or of the volumes hangs; that of the node's own files may take minutes. */
     private static final Duration OFTEN = Duration.ofMillis(500);
     private static final Duration SELDOM = Duration.ofSeconds(2);
+    private static final Duration BETWEEN_LOOKUPS = Duration.ofMinutes(1);
+    private static final Duration ZFS_ANSWERS_WITHIN = Duration.ofSeconds(15);
 
     private final List<DiskProbe> probes = new ArrayList<>();
     private final PeerDisks others;
-    private final VolumeDisks disks;
+    /** Which disks hold the volumes. The lookup may hang with them. */
+    private final Poller<List<DeviceActivity>> disks;
     private final VolumesWatch volumes;
 
     public NodeDisks(NodeConfig config, NodeFolder folder) {
         probes.add(DiskProbe.of(folder.machine(), SELDOM));
         Optional<String> dataset = config.cluster().datasetOf(config.node());
         Predicate<DeviceActivity.Counts> awaited;
+        Poller.Lookup<List<DeviceActivity>> lookup;
         if (dataset.isPresent()) {
-            disks = VolumeDisks.ofPool(dataset.get());
+            PoolDevices pool = new PoolDevices(new ZfsCommand(ZFS_ANSWERS_WITHIN), dataset.get());
+            lookup = _ -> pool.online().stream().flatMap(device -> DeviceActivity.of(device).stream()).toList();
             awaited = counts -> counts.inFlight() > 0;
         } else {
             // A file system may hang above its device, which then gets no request.
             DiskProbe probe = DiskProbe.of(folder.volumes(), OFTEN);
             probes.add(probe);
-            disks = VolumeDisks.under(folder.volumes());
+            lookup = _ -> DeviceActivity.under(folder.volumes()).stream().toList();
             awaited = _ -> probe.pending().isPositive();
         }
+        disks = new Poller<>("volume-disks", BETWEEN_LOOKUPS, List.of(), lookup);
         if (config.isVoter()) {
             probes.add(DiskProbe.of(folder.kafka(), OFTEN));
         }
         others = new PeerDisks(config);
-        volumes = new VolumesWatch(disks::known, awaited, others::majorityAnswers, Timing.named(config.cluster().profile()).slowDisk());
+        volumes = new VolumesWatch(disks::newest, awaited, others::majorityAnswers, Timing.named(config.cluster().profile()).slowDisk());
         volumes.start();
     }
 

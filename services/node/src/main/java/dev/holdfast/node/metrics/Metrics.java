@@ -14,7 +14,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
-import dev.holdfast.node.service.LogDiskWatch;
 import dev.holdfast.replication.CopyStatus;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -81,7 +80,7 @@ public final class Metrics implements AutoCloseable {
         Map<String, Instant> certificates();
 
         /** Of the disk on which this node keeps its part of the log; empty if it has none, or it was not looked at yet. */
-        Optional<LogDiskWatch.Room> logDisk();
+        Optional<LogDiskRoom> logDisk();
 
         /** Records by which what was read of the log is behind its end; empty if that is not known. */
         OptionalLong lag();
@@ -289,7 +288,7 @@ public final class Metrics implements AutoCloseable {
     }
 
     private void logDisk() {
-        Optional<LogDiskWatch.Room> disk = sources.logDisk();
+        Optional<LogDiskRoom> disk = sources.logDisk();
         Tags tags = Tags.of("node", node);
         gauge("holdfast_log_disk_size_bytes", "Size of the log's disk.",
                 disk.map(room -> Map.of(tags, room.size())).orElse(Map.of()));

@@ -2,6 +2,7 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.host.lookup.NodeMemory;
+import dev.holdfast.node.process.Poller;
 import dev.holdfast.qemu.command.HardwareVirtualization;
 import dev.holdfast.qemu.command.QemuProgram;
 import java.io.IOException;
@@ -26,13 +27,12 @@ final class HostWatch implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(30);
 
     private final QemuVersion qemu = new QemuVersion();
-    private final Thread thread = Thread.ofPlatform().daemon().name("host-watch").start(this::watch);
+    private final Poller<MachineHost> host = new Poller<>("host-watch", EVERY, null, this::look);
     private final InterfaceWatch interfaces = new InterfaceWatch();
-    private volatile MachineHost newest;
 
     /** What was found last; null before the first look is over. */
     MachineHost newest() {
-        MachineHost found = newest;
+        MachineHost found = host.newest();
         return found == null ? null : found.with(interfaces.newest());
     }
 
@@ -41,26 +41,16 @@ final class HostWatch implements AutoCloseable {
         interfaces.onLoss(action);
     }
 
-    private void watch() {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                look();
-                Thread.sleep(EVERY);
-            }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void look() throws InterruptedException {
+    private MachineHost look(MachineHost before) throws InterruptedException {
         try {
             MachineHost found = new MachineHost(qemu(), HardwareVirtualization.isThere(), NodeMemory.now().total(), bridges());
-            if (!found.equals(newest)) {
+            if (!found.equals(before)) {
                 LOG.info("for virtual machines: QEMU {}, KVM {}, bridges {}", found.qemu(), found.kvm(), found.bridges());
             }
-            newest = found;
+            return found;
         } catch (IOException | RuntimeException failed) {
             LOG.warn("cannot check this node's support for virtual machines: {}", failed.toString());
+            return before;
         }
     }
 
@@ -86,6 +76,6 @@ final class HostWatch implements AutoCloseable {
     @Override
     public void close() {
         interfaces.close();
-        thread.interrupt();
+        host.close();
     }
 }

@@ -38,8 +38,10 @@ import dev.holdfast.node.agent.GuardWatch;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
 import dev.holdfast.node.disk.NodeDisks;
+import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Metrics;
 import dev.holdfast.node.metrics.Tally;
+import dev.holdfast.node.process.Poller;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumSettings;
 import dev.holdfast.replication.CopyStatus;
@@ -182,8 +184,8 @@ final class NodeBeans {
 
     @Bean(preDestroy = "close")
     @Singleton
-    LogDiskWatch logDiskWatch(NodeFolder folder) {
-        return new LogDiskWatch(folder.kafka());
+    Poller<Optional<LogDiskRoom>> logDiskWatch(NodeFolder folder) {
+        return new Poller<>("log-disk-watch", Duration.ofSeconds(30), Optional.empty(), _ -> LogDiskRoom.of(folder.kafka()));
     }
 
     @Bean(preDestroy = "close")
@@ -289,7 +291,7 @@ final class NodeBeans {
             Optional<QuorumService> quorum,
             BeanProvider<Volumes> volumes,
             BeanProvider<PoolWatch> pool,
-            BeanProvider<LogDiskWatch> disk,
+            BeanProvider<Poller<Optional<LogDiskRoom>>> disk,
             DecisionWatch watch,
             NodeFolder folder,
             Tally tally) {
@@ -302,7 +304,7 @@ final class NodeBeans {
 
     private record Measured(
             Optional<Agent> agent, Optional<QuorumService> quorum, Supplier<List<CopyStatus>> copiesHere,
-            Supplier<PoolHealth> poolHere, Supplier<Optional<LogDiskWatch.Room>> diskHere, DecisionWatch watch, Supplier<Map<String, Instant>> certificateEnds)
+            Supplier<PoolHealth> poolHere, Supplier<Optional<LogDiskRoom>> diskHere, DecisionWatch watch, Supplier<Map<String, Instant>> certificateEnds)
             implements Metrics.Sources {
 
         @Override
@@ -336,7 +338,7 @@ final class NodeBeans {
         }
 
         @Override
-        public Optional<LogDiskWatch.Room> logDisk() {
+        public Optional<LogDiskRoom> logDisk() {
             return diskHere.get();
         }
 

@@ -13,7 +13,6 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replication;
-import dev.holdfast.node.service.LogDiskWatch;
 import dev.holdfast.replication.CopyStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -40,7 +39,7 @@ public final class Measures implements Metrics.Sources, AutoCloseable {
     public Optional<ClusterView> cluster = Optional.empty();
     public List<NodeState> nodes = List.of();
     public List<GuestState> guests = List.of();
-    public Optional<LogDiskWatch.Room> logDisk = Optional.empty();
+    public Optional<LogDiskRoom> logDisk = Optional.empty();
     public OptionalLong lag = OptionalLong.empty();
     public Map<String, Instant> certificates = Map.of();
 
@@ -127,7 +126,7 @@ public final class Measures implements Metrics.Sources, AutoCloseable {
     }
 
     @Override
-    public Optional<LogDiskWatch.Room> logDisk() {
+    public Optional<LogDiskRoom> logDisk() {
         return logDisk;
     }
 

@@ -16,6 +16,7 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.node.metrics.BackupMetricsTest;
+import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Measures;
 import dev.holdfast.replication.CopyStatus;
 import java.io.IOException;
@@ -137,7 +138,7 @@ class PrometheusRulesTest {
             node.certificates = Map.of("heartbeat", Measures.NOW.plusSeconds(60));
             node.guests = List.of(BackupMetricsTest.backedUp());
             node.lag = OptionalLong.of(0);
-            node.logDisk = Optional.of(new LogDiskWatch.Room(2, 1));
+            node.logDisk = Optional.of(new LogDiskRoom(2, 1));
             node.tally.decided(Measures.decided(new GuestRecovered(
                     "db", "b", 4, Duration.ofSeconds(11), null, null, null, null, "a/1.1", Duration.ZERO, null)));
             FenceLevel bmc = new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of(), List.of(), Duration.ofSeconds(5));
