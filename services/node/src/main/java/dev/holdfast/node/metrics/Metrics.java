@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -46,57 +47,37 @@ public final class Metrics implements AutoCloseable {
     private static final List<String> PHASES =
             List.of("idle", "promoting", "promoted", "starting", "running", "stopping", "handing", "errored");
 
-    /** Where it looks. All of it answers at once. */
-    public interface Sources {
-
-        /** Whether this process beats. If not, another one of the node tells of lease, guard, cluster and pool. */
-        boolean beats();
-
-        /** What is left of the lease; zero if it is not held. */
-        Duration leaseMargin();
-
-        /** What is left until the guard kills; zero if it is not armed. */
-        Duration guardMargin();
-
-        /** Whether the decision maker's task is at work here. */
-        boolean decides();
-
-        /** Of the guests that run here. */
-        List<CopyStatus> copies();
-
-        /** Null if there is none, or it was not looked at yet. */
-        PoolHealth pool();
-
-        /** As the log says; empty before it was read. */
-        Optional<ClusterView> cluster();
-
-        /** As the log says. */
-        Collection<NodeState> nodes();
-
-        /** As the log says. */
-        Collection<GuestState> guests();
-
-        /** When the certificate of each of the node's services ends; empty without access control. */
-        Map<String, Instant> certificates();
-
-        /** Of the disk on which this node keeps its part of the log; empty if it has none, or it was not looked at yet. */
-        Optional<LogDiskRoom> logDisk();
-
-        /** Records by which what was read of the log is behind its end; empty if that is not known. */
-        OptionalLong lag();
-    }
+    /**
+     * What one scrape finds. Cluster, nodes and guests are as the log says.
+     *
+     * @param beats whether this process beats. If not, another one of the node tells of lease, guard, cluster and pool
+     * @param leaseMargin what is left of the lease; zero if it is not held
+     * @param guardMargin what is left until the guard kills; zero if it is not armed
+     * @param decides whether the decision maker's task is at work here
+     * @param copies of the guests that run here
+     * @param pool null if there is none, or it was not looked at yet
+     * @param cluster empty before the log was read
+     * @param certificates when the certificate of each of the node's services ends; empty without access control
+     * @param logDisk empty if this node keeps no part of the log, or its disk was not looked at yet
+     * @param lag records by which what was read of the log is behind its end; empty if that is not known
+     */
+    public record Sample(
+            boolean beats, Duration leaseMargin, Duration guardMargin, boolean decides, List<CopyStatus> copies, PoolHealth pool,
+            Optional<ClusterView> cluster, Collection<NodeState> nodes, Collection<GuestState> guests,
+            Map<String, Instant> certificates, Optional<LogDiskRoom> logDisk, OptionalLong lag) {}
 
     private final PrometheusMeterRegistry registry;
     private final String node;
-    private final Sources sources;
+    private final Supplier<Sample> samples;
     private final Tally tally;
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final Map<String, Family> families = new HashMap<>();
 
-    public Metrics(PrometheusMeterRegistry registry, String node, Sources sources, Tally tally) {
+    /** @param samples answers at once */
+    public Metrics(PrometheusMeterRegistry registry, String node, Supplier<Sample> samples, Tally tally) {
         this.registry = registry;
         this.node = node;
-        this.sources = sources;
+        this.samples = samples;
         this.tally = tally;
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -112,47 +93,48 @@ public final class Metrics implements AutoCloseable {
      * @param now this machine's wall clock
      */
     public synchronized String text(Instant now) {
-        if (sources.beats()) {
-            own();
-            cluster();
-            readiness();
-            fencing();
-            backups(now);
-            pool(now);
-            logDisk();
-            certificates(now);
+        Sample sample = samples.get();
+        if (sample.beats()) {
+            own(sample);
+            cluster(sample);
+            readiness(sample);
+            fencing(sample);
+            backups(sample, now);
+            pool(sample, now);
+            logDisk(sample);
+            certificates(sample, now);
         }
-        task();
-        copies();
+        task(sample);
+        copies(sample);
         return registry.scrape();
     }
 
-    private void own() {
-        Duration lease = sources.leaseMargin();
+    private void own(Sample sample) {
+        Duration lease = sample.leaseMargin();
         one("holdfast_lease_margin_seconds", "Time left on this node's lease; 0 if it holds none.", seconds(lease));
         one("holdfast_guard_margin_seconds",
                 "Time left until the guard kills all guests unless it is fed; 0 if it is not armed.",
-                seconds(sources.guardMargin()));
-        boolean majority = sources.cluster().map(view -> !view.suspended()).orElse(false);
+                seconds(sample.guardMargin()));
+        boolean majority = sample.cluster().map(view -> !view.suspended()).orElse(false);
         // What was read last says nothing of a log that does not answer any more: the lease does.
         one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's heartbeats.",
                 flag(majority && lease.isPositive()));
         one("holdfast_frozen", "1 if the log is in doubt and nothing is started.",
-                flag(sources.cluster().map(view -> view.frozen() != null).orElse(false)));
+                flag(sample.cluster().map(view -> view.frozen() != null).orElse(false)));
     }
 
-    private void task() {
+    private void task(Sample sample) {
         // Also a node that is no voter says that it is not there.
-        if (sources.beats() || sources.decides()) {
-            one("holdfast_decision_maker", "1 if the decision maker's task runs on this node.", flag(sources.decides()));
+        if (sample.beats() || sample.decides()) {
+            one("holdfast_decision_maker", "1 if the decision maker's task runs on this node.", flag(sample.decides()));
         }
-        gauge("holdfast_log_lag_records", "Records of the log that this node has not read yet.", sources.lag().isPresent()
-                ? Map.of(Tags.of("node", node), sources.lag().getAsLong()) : Map.of());
+        gauge("holdfast_log_lag_records", "Records of the log that this node has not read yet.", sample.lag().isPresent()
+                ? Map.of(Tags.of("node", node), sample.lag().getAsLong()) : Map.of());
     }
 
-    private void certificates(Instant now) {
+    private void certificates(Sample sample, Instant now) {
         Map<Tags, Double> left = new HashMap<>();
-        sources.certificates().forEach((service, end) ->
+        sample.certificates().forEach((service, end) ->
                 left.put(Tags.of("node", node, "service", service), seconds(Duration.between(now, end))));
         gauge("holdfast_certificate_valid_seconds",
                 "How long the certificate of a service is valid; negative once it has expired. Only with access control.", left);
@@ -162,9 +144,9 @@ public final class Metrics implements AutoCloseable {
         gauge(name, help, Map.of(Tags.of("node", node), value));
     }
 
-    private void cluster() {
-        Collection<NodeState> nodes = sources.nodes();
-        Collection<GuestState> guests = sources.guests();
+    private void cluster(Sample sample) {
+        Collection<NodeState> nodes = sample.nodes();
+        Collection<GuestState> guests = sample.guests();
         tally.know(nodes.stream().map(NodeState::name).toList(), guests.stream().map(GuestState::name).toList());
         Map<Tags, Integer> states = new HashMap<>();
         nodes.forEach(each -> Arrays.stream(Liveness.values()).forEach(state ->
@@ -185,37 +167,37 @@ public final class Metrics implements AutoCloseable {
         gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
     }
 
-    private void readiness() {
+    private void readiness(Sample sample) {
         Map<Tags, Integer> gaps = new HashMap<>();
-        if (sources.cluster().isPresent() && sources.nodes().stream().anyMatch(each -> each.readiness() != null)) {
-            ClusterState state = sources.cluster().get().with(
+        if (sample.cluster().isPresent() && sample.nodes().stream().anyMatch(each -> each.readiness() != null)) {
+            ClusterState state = sample.cluster().get().with(
                     new Progress(-1, 0),
-                    sources.nodes().stream().collect(Collectors.toMap(NodeState::name, each -> each)),
-                    sources.guests().stream().collect(Collectors.toMap(GuestState::name, each -> each)));
+                    sample.nodes().stream().collect(Collectors.toMap(NodeState::name, each -> each)),
+                    sample.guests().stream().collect(Collectors.toMap(GuestState::name, each -> each)));
             state.guests().keySet().forEach(guest -> gaps.put(Tags.of("guest", guest), 0));
             FailoverForecast.of(NodeChecks.aged(state, tally.clocks())).forEach(gap -> gaps.put(Tags.of("guest", gap.guest()), 1));
         }
         gauge("holdfast_guest_unprotected", "1 if no other node could start the guest after the loss of its node.", gaps);
     }
 
-    private void fencing() {
+    private void fencing(Sample sample) {
         Map<Tags, Double> levels = new HashMap<>();
-        sources.cluster().map(ClusterView::settings).map(ClusterSettings::fencing).ifPresent(set -> sources.nodes().forEach(each ->
+        sample.cluster().map(ClusterView::settings).map(ClusterSettings::fencing).ifPresent(set -> sample.nodes().forEach(each ->
                 set.levelsOf(each.name()).forEach(level -> levels.put(
                         Tags.of("node", each.name(), "level", level.name()),
                         flag(FenceFindings.works(each.name(), NodeFencing.of(each).level(level)))))));
         gauge("holdfast_fence_level_ok", "1 if the fence level is tested, and another node last read its power as on.", levels);
         Map<Tags, Double> silences = new HashMap<>();
         Map<String, Duration> longest = tally.silences().all();
-        sources.nodes().stream()
+        sample.nodes().stream()
                 .map(NodeState::name)
                 .filter(longest::containsKey)
                 .forEach(name -> silences.put(Tags.of("node", name), seconds(longest.get(name))));
         gauge("holdfast_silence_max_seconds", "Longest silence on a moving log that the node came back from, in the last 24 h.", silences);
     }
 
-    private void backups(Instant now) {
-        Collection<GuestState> guests = sources.guests();
+    private void backups(Sample sample, Instant now) {
+        Collection<GuestState> guests = sample.guests();
         BackupMetrics.ALL.forEach(metric -> gauge(metric.name(), metric.help(), metric.of(guests, now)));
     }
 
@@ -232,10 +214,10 @@ public final class Metrics implements AutoCloseable {
         };
     }
 
-    private void copies() {
-        List<CopyStatus> copies = sources.copies();
+    private void copies(Sample sample) {
+        List<CopyStatus> copies = sample.copies();
         Map<String, Integer> dropped = new HashMap<>();
-        sources.guests().forEach(guest -> dropped.put(guest.name(), guest.replication().dropped()));
+        sample.guests().forEach(guest -> dropped.put(guest.name(), guest.replication().dropped()));
         perTarget(copies, Family.Kind.GAUGE, "age_seconds", "Age of the newest copy at the target, on the owner's clock.",
                 copy -> copy.age().map(Metrics::seconds).orElse(null));
         perTarget(copies, Family.Kind.GAUGE, "last_transfer_bytes", "Bytes sent by the last transfer that arrived.",
@@ -271,8 +253,8 @@ public final class Metrics implements AutoCloseable {
         family(kind, "holdfast_replication_" + name, help).set(values);
     }
 
-    private void pool(Instant now) {
-        PoolHealth pool = sources.pool();
+    private void pool(Sample sample, Instant now) {
+        PoolHealth pool = sample.pool();
         Tags tags = pool == null ? Tags.empty() : Tags.of("node", node, "pool", pool.pool());
         ofPool(pool, tags, "size_bytes", "Size of the node's pool.", PoolHealth::sizeBytes);
         ofPool(pool, tags, "used_bytes", "Used space in the node's pool.", PoolHealth::usedBytes);
@@ -287,8 +269,8 @@ public final class Metrics implements AutoCloseable {
         gauge("holdfast_pool_state", "1 for the state that the pool is in.", states);
     }
 
-    private void logDisk() {
-        Optional<LogDiskRoom> disk = sources.logDisk();
+    private void logDisk(Sample sample) {
+        Optional<LogDiskRoom> disk = sample.logDisk();
         Tags tags = Tags.of("node", node);
         gauge("holdfast_log_disk_size_bytes", "Size of the log's disk.",
                 disk.map(room -> Map.of(tags, room.size())).orElse(Map.of()));

@@ -11,9 +11,6 @@ import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.node.PoolHealth;
-import dev.holdfast.core.state.ClusterView;
-import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.encoding.signature.RecordSigner;
@@ -59,15 +56,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -295,76 +289,17 @@ final class NodeBeans {
             DecisionWatch watch,
             NodeFolder folder,
             Tally tally) {
-        Measured measured = new Measured(
-                agent, quorum, services.has(ServiceName.REPLICATION) ? volumes.get()::copies : List::of,
-                agent.isPresent() ? pool.get()::newest : () -> null,
-                agent.isPresent() ? disk.get()::newest : Optional::empty, watch, () -> folder.secrets().certificates());
-        return new Metrics(meters, config.node(), measured, tally);
-    }
-
-    private record Measured(
-            Optional<Agent> agent, Optional<QuorumService> quorum, Supplier<List<CopyStatus>> copiesHere,
-            Supplier<PoolHealth> poolHere, Supplier<Optional<LogDiskRoom>> diskHere, DecisionWatch watch, Supplier<Map<String, Instant>> certificateEnds)
-            implements Metrics.Sources {
-
-        @Override
-        public boolean beats() {
-            return agent.isPresent();
-        }
-
-        @Override
-        public Duration leaseMargin() {
-            return agent.map(Agent::leaseMargin).orElse(Duration.ZERO);
-        }
-
-        @Override
-        public Duration guardMargin() {
-            return agent.map(Agent::guardMargin).orElse(Duration.ZERO);
-        }
-
-        @Override
-        public boolean decides() {
-            return quorum.map(QuorumService::decides).orElse(false);
-        }
-
-        @Override
-        public List<CopyStatus> copies() {
-            return copiesHere.get();
-        }
-
-        @Override
-        public PoolHealth pool() {
-            return poolHere.get();
-        }
-
-        @Override
-        public Optional<LogDiskRoom> logDisk() {
-            return diskHere.get();
-        }
-
-        @Override
-        public Optional<ClusterView> cluster() {
-            return watch.cluster();
-        }
-
-        @Override
-        public Collection<NodeState> nodes() {
-            return watch.nodes().values();
-        }
-
-        @Override
-        public Collection<GuestState> guests() {
-            return watch.guests().values();
-        }
-
-        @Override
-        public Map<String, Instant> certificates() {
-            return certificateEnds.get();
-        }
-
-        @Override
-        public OptionalLong lag() {
-            return watch.lag();
-        }
+        Supplier<List<CopyStatus>> copies = services.has(ServiceName.REPLICATION) ? volumes.get()::copies : List::of;
+        Supplier<PoolHealth> poolHere = agent.isPresent() ? pool.get()::newest : () -> null;
+        Supplier<Optional<LogDiskRoom>> diskHere = agent.isPresent() ? disk.get()::newest : Optional::empty;
+        Supplier<Metrics.Sample> samples = () -> new Metrics.Sample(
+                agent.isPresent(),
+                agent.map(Agent::leaseMargin).orElse(Duration.ZERO),
+                agent.map(Agent::guardMargin).orElse(Duration.ZERO),
+                quorum.map(QuorumService::decides).orElse(false),
+                copies.get(), poolHere.get(), watch.cluster(), watch.nodes().values(), watch.guests().values(),
+                agent.isPresent() ? folder.secrets().certificates() : Map.of(),
+                diskHere.get(), watch.lag());
+        return new Metrics(meters, config.node(), samples, tally);
     }
 }

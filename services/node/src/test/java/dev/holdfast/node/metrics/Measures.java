@@ -18,7 +18,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** What node a measures, given what it would find. */
-public final class Measures implements Metrics.Sources, AutoCloseable {
+public final class Measures implements AutoCloseable {
 
     public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
@@ -45,7 +44,7 @@ public final class Measures implements Metrics.Sources, AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final Tally tally = new Tally(registry, "a");
-    private final Metrics metrics = new Metrics(registry, "a", this, tally);
+    private final Metrics metrics = new Metrics(registry, "a", this::sample, tally);
 
     static GuestState guest(String name, GuestPhase phase) {
         return guest(name, phase, Replication.NONE);
@@ -75,64 +74,9 @@ public final class Measures implements Metrics.Sources, AutoCloseable {
         return values;
     }
 
-    @Override
-    public boolean beats() {
-        return true;
-    }
-
-    @Override
-    public Duration leaseMargin() {
-        return leaseMargin;
-    }
-
-    @Override
-    public Duration guardMargin() {
-        return guardMargin;
-    }
-
-    @Override
-    public boolean decides() {
-        return decides;
-    }
-
-    @Override
-    public List<CopyStatus> copies() {
-        return copies;
-    }
-
-    @Override
-    public PoolHealth pool() {
-        return pool;
-    }
-
-    @Override
-    public Optional<ClusterView> cluster() {
-        return cluster;
-    }
-
-    @Override
-    public Collection<NodeState> nodes() {
-        return nodes;
-    }
-
-    @Override
-    public Collection<GuestState> guests() {
-        return guests;
-    }
-
-    @Override
-    public Map<String, Instant> certificates() {
-        return certificates;
-    }
-
-    @Override
-    public Optional<LogDiskRoom> logDisk() {
-        return logDisk;
-    }
-
-    @Override
-    public OptionalLong lag() {
-        return lag;
+    private Metrics.Sample sample() {
+        return new Metrics.Sample(
+                true, leaseMargin, guardMargin, decides, copies, pool, cluster, nodes, guests, certificates, logDisk, lag);
     }
 
     @Override
