@@ -1,6 +1,8 @@
 package dev.holdfast.node.service;
 
 import dev.holdfast.alerts.AlertOrders;
+import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
@@ -16,9 +18,10 @@ import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
-import dev.holdfast.host.clock.MachineClock;
+import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.RecordDecoder;
+import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
@@ -36,50 +39,27 @@ import org.apache.kafka.clients.producer.Producer;
 
 /** Makes recovery for each incarnation of this node. */
 @Singleton
-final class Guests implements Follower.Service {
+record Guests(
+        AgentFacts facts,
+        NodeConfig config,
+        NodeFolder folder,
+        Storage storage,
+        Memories memories,
+        KafkaClients clients,
+        RecordDecoder decoder,
+        NodeBeans.Encoders encoders,
+        DecisionWatch log,
+        AlertOrders alerts,
+        FenceService fencing,
+        ReadinessChecks readiness)
+        implements Follower.Service {
 
     private static final Duration REPORTS_END_WITHIN = Duration.ofSeconds(1);
     /** Often enough for the shortest watchdog of any settings: the guard expects it within three of them. */
     private static final Duration CHECK_IN = TimingRule.SHORTEST_WD;
 
-    private final AgentFacts facts;
-    private final Storage storage;
-    private final Memories memories;
-    private final KafkaClients clients;
-    private final RecordDecoder decoder;
-    private final NodeBeans.Encoders encoders;
-    private final MachineClock clock;
-    private final DecisionWatch log;
-    private final AlertOrders alerts;
-    private final FenceService fencing;
-    private final FenceHosts fenceHosts;
-    private final ReadinessChecks readiness;
-
-    Guests(
-            AgentFacts facts,
-            Storage storage,
-            Memories memories,
-            KafkaClients clients,
-            RecordDecoder decoder,
-            NodeBeans.Encoders encoders,
-            MachineClock clock,
-            DecisionWatch log,
-            AlertOrders alerts,
-            FenceService fencing,
-            FenceHosts fenceHosts,
-            ReadinessChecks readiness) {
-        this.facts = facts;
-        this.storage = storage;
-        this.memories = memories;
-        this.clients = clients.of(ServiceName.RECOVERY);
-        this.decoder = decoder;
-        this.encoders = encoders;
-        this.clock = clock;
-        this.log = log;
-        this.alerts = alerts;
-        this.fencing = fencing;
-        this.fenceHosts = fenceHosts;
-        this.readiness = readiness;
+    Guests {
+        clients = clients.of(ServiceName.RECOVERY);
     }
 
     @Override
@@ -98,18 +78,23 @@ final class Guests implements Follower.Service {
                 memories.moves(incarnation),
                 () -> isArmed(guard, incarnation));
         Producer<byte[], byte[]> reports = clients.reports("reports");
+        WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);
         RecoveryService service = new RecoveryService(
                 node, guard, clients.reader("guest-commands"), decoder,
-                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoders.byService().apply("recovery")), running,
-                WitnessClock.startingAt(present.clockOrigin(), clock)::now, CHECK_IN);
+                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN);
         service.begin(present.orders().get(TopicCatalogue.GUEST_COMMANDS.name()));
         // Alerts are sent by this service because no other may write that topic.
-        TopicWriter<AlertReport> alertReports =
-                new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoders.byService().apply("recovery"));
+        TopicWriter<AlertReport> alertReports = new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoder());
         alerts.begin(incarnation, report -> alertReports.send(report.node(), report));
-        fencing.begin(fenceHosts.of(incarnation, reports, guard));
-        ReadinessWatch watch = readiness.begin(node, log, guard, reports, WitnessClock.startingAt(present.clockOrigin(), clock)::now);
+        fencing.begin(new NodeFenceHost(config, folder, log, incarnation, guard, reports, encoder()));
+        ReadinessWatch watch = ReadinessWatch.begin(
+                node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
+        readiness.wakeFromNow(watch);
         return new Running(service, watch, alerts, fencing, reports);
+    }
+
+    private RecordEncoder encoder() {
+        return encoders.byService().apply("recovery");
     }
 
     /** None, unless another process of this service ended while the incarnation lasts. */
@@ -157,6 +142,7 @@ final class Guests implements Follower.Service {
 
         @Override
         public void close() {
+            // Before the producer that it writes with.
             watch.close();
             fencing.end();
             alerts.end();

@@ -133,26 +133,6 @@ final class NodeBeans {
     }
 
     @Singleton
-    MachineClock machineClock() {
-        return SystemClock.INSTANCE;
-    }
-
-    @Singleton
-    ClockReading clockOrigin(MachineClock machine) {
-        return machine.read();
-    }
-
-    @Singleton
-    WitnessClock witnessClock(ClockReading origin, MachineClock machine) {
-        return WitnessClock.startingAt(origin, machine);
-    }
-
-    @Singleton
-    LeaseClock leaseClock(MachineClock machine) {
-        return LeaseClock.startingNow(machine);
-    }
-
-    @Singleton
     AgentFacts agentFacts(NodeConfig config, NodeFolder folder) throws IOException {
         MachineIdentity identity = MachineIdentity.read(folder.identity());
         return new AgentFacts(
@@ -218,17 +198,16 @@ final class NodeBeans {
             KafkaClients clients,
             RecordDecoder decoder,
             Encoders encoders,
-            LeaseClock leaseClock,
-            WitnessClock witnessClock,
-            ClockReading clockOrigin,
             Routes routes,
             PoolWatch pool,
             HostWatch host,
             NodeDisks disks,
             FenceService fencing,
             Tally tally) {
+        MachineClock clock = SystemClock.INSTANCE;
+        ClockReading origin = clock.read();
         Agent agent = new Agent(new Surroundings(
-                facts, clients, decoder, encoders.byService(), leaseClock, witnessClock, clockOrigin,
+                facts, clients, decoder, encoders.byService(), LeaseClock.startingNow(clock), WitnessClock.startingAt(origin, clock), origin,
                 new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
                 (beat, offset) -> {
                     fencing.heard(beat, offset);

@@ -15,7 +15,7 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.PresentIncarnation;
-import dev.holdfast.host.clock.MachineClock;
+import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
@@ -56,7 +56,6 @@ public final class Volumes implements Follower.Service {
     private final KafkaClients clients;
     private final RecordDecoder decoder;
     private final NodeBeans.Encoders encoders;
-    private final MachineClock clock;
     private final DecisionWatch log;
     private final BackupOrders backups;
     private volatile Running present;
@@ -71,7 +70,6 @@ public final class Volumes implements Follower.Service {
             KafkaClients clients,
             RecordDecoder decoder,
             NodeBeans.Encoders encoders,
-            MachineClock clock,
             DecisionWatch log)
             throws IOException {
         this.facts = facts;
@@ -83,7 +81,6 @@ public final class Volumes implements Follower.Service {
         this.clients = clients.of(ServiceName.REPLICATION);
         this.decoder = decoder;
         this.encoders = encoders;
-        this.clock = clock;
         this.log = log;
         this.backups = BackupOrders.start(
                 config.node(), log, new NodeWork(config, folder, facts, storage.driver(), log, this::margin, this::isStopping));
@@ -104,7 +101,7 @@ public final class Volumes implements Follower.Service {
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
                 memories.way(incarnation), memories.taker(), this::others, writer,
-                WitnessClock.startingAt(present.clockOrigin(), clock)::now,
+                WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE)::now,
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
                 clients.reader("replica-commands"), decoder);
