@@ -25,12 +25,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Control socket of the links. A request is one line; the answer is zero or more lines and then {@code ok}, when the
- * change has taken effect, or {@code error <sentence>}.
+ * change has taken effect, or {@code error <sentence>}. Nodes go by name.
+ * <pre>
+ * cut a b        bytes from a to b are dropped; no new connection between the two, whoever opens it
+ * heal a b       bytes from a to b pass again, without delay
+ * silence a      cut in both directions between a and every other node
+ * heal all       everything passes again
+ * delay a b 20   bytes from a to b arrive 20 ms later; 0 to 60000
+ * reload         listens for nodes that were added to cluster.yaml
+ * status         one line per direction
+ * </pre>
  */
 final class LinksControl implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -154,39 +162,66 @@ final class LinksControl implements AutoCloseable {
 
     private String answer(String line) {
         try {
-            LinksCommand command = LinksCommand.parse(line, cluster);
-            List<String> lines = relays.loop().submit(() -> apply(command)).join();
-            if (!(command instanceof LinksCommand.Status)) {
+            List<String> lines = relays.loop().submit(() -> apply(line)).join();
+            if (!line.strip().equals("status")) {
                 System.out.println(line);
             }
             return String.join("", lines.stream().map(text -> text + "\n").toList()) + "ok\n";
-        } catch (IllegalArgumentException refused) {
-            return "error " + refused.getMessage() + "\n";
         } catch (CompletionException failed) {
             return "error " + failed.getCause().getMessage() + "\n";
         }
     }
 
-    private List<String> apply(LinksCommand command) {
-        return switch (command) {
-            case LinksCommand.Cut cut -> each(Stream.of(cut.direction()), relays::cut);
-            case LinksCommand.Heal heal -> each(Stream.of(heal.direction()), relays::heal);
-            case LinksCommand.HealAll() -> each(relays.directions().stream(), relays::heal);
-            case LinksCommand.Silence(int node) -> each(relays.directions().stream()
-                    .filter(direction -> direction.from() == node || direction.to() == node), relays::cut);
-            case LinksCommand.Delay delay ->
-                each(Stream.of(delay.direction()), direction -> relays.delay(direction, delay.delay()));
-            case LinksCommand.Reload() -> reload();
-            case LinksCommand.Status() -> status();
-        };
+    /**
+     * The lines of the answer.
+     *
+     * @throws IllegalArgumentException with a sentence for the sender if the line is no command
+     */
+    private List<String> apply(String line) {
+        List<String> words = List.of(line.strip().split("\\s+"));
+        switch (words.getFirst() + "/" + (words.size() - 1)) {
+            case "cut/2" -> relays.cut(direction(words));
+            case "heal/1" -> healAll(words.get(1));
+            case "heal/2" -> relays.heal(direction(words));
+            case "silence/1" -> silence(cluster.idOf(words.get(1)));
+            case "delay/3" -> relays.faults().delay(direction(words), delay(words.get(3)));
+            case "reload/0" -> reload();
+            case "status/0" -> {
+                return status();
+            }
+            default -> throw new IllegalArgumentException("'" + line + "' is not a known command. Use: cut FROM TO, heal FROM TO, "
+                    + "heal all, silence NODE, delay FROM TO MS, reload, status");
+        }
+        return List.of();
     }
 
-    private List<String> reload() {
+    private Direction direction(List<String> words) {
+        return new Direction(cluster.idOf(words.get(1)), cluster.idOf(words.get(2)));
+    }
+
+    private void healAll(String word) {
+        if (!word.equals("all")) {
+            throw new IllegalArgumentException("heal takes two nodes or 'all', not '" + word + "'");
+        }
+        relays.directions().forEach(relays::heal);
+    }
+
+    private void silence(int node) {
+        relays.directions().stream().filter(direction -> direction.from() == node || direction.to() == node).forEach(relays::cut);
+    }
+
+    private static Duration delay(String text) {
+        if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 60_000) {
+            throw new IllegalArgumentException("delay = '" + text + "': must be 0 to 60000 milliseconds");
+        }
+        return Duration.ofMillis(Integer.parseInt(text));
+    }
+
+    private void reload() {
         try {
             ClusterConfig now = ConfigFile.readCluster(folder.clusterYaml());
             relays.extend(now);
             cluster = cluster.with(everybody(now));
-            return List.of();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
         }
@@ -198,11 +233,6 @@ final class LinksControl implements AutoCloseable {
         cluster.nonVoters().forEach(node -> byId.put(node.id(), node));
         now.nonVoters().forEach(node -> byId.put(node.id(), node));
         return List.copyOf(byId.values());
-    }
-
-    private static List<String> each(Stream<Direction> directions, Consumer<Direction> change) {
-        directions.forEach(change);
-        return List.of();
     }
 
     private List<String> status() {

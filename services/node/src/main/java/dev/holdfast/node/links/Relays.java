@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -96,10 +95,6 @@ final class Relays {
                     .filter(connection -> connection.flows().stream().anyMatch(flow -> flow.direction().equals(direction)))
                     .forEach(RelayedConnection::resetIfLost);
         }
-    }
-
-    void delay(Direction direction, Duration delay) {
-        faults.delay(direction, delay);
     }
 
     private void admit(Direction direction) {
