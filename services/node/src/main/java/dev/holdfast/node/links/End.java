@@ -16,7 +16,7 @@ final class End {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
-    void register(RelayLoop loop, RelayLoop.Ready ready) throws IOException {
+    void register(RelayLoop loop, Runnable ready) throws IOException {
         key = loop.register(channel, ready);
     }
 

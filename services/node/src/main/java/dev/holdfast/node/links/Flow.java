@@ -17,6 +17,8 @@ final class Flow {
     /** Bytes held back by a delay before the sender is made to wait; a slow receiver makes it wait at once. */
     private static final int HELD_LIMIT = 1024 * 1024;
 
+    private final RelayLoop loop;
+    private final Faults faults;
     private final RelayedConnection connection;
     private final Direction direction;
     private final End source;
@@ -29,7 +31,9 @@ final class Flow {
     private boolean ended;
     private boolean lost;
 
-    Flow(RelayedConnection connection, Direction direction, End source, End target) {
+    Flow(Relays relays, RelayedConnection connection, Direction direction, End source, End target) {
+        this.loop = relays.loop();
+        this.faults = relays.faults();
         this.connection = connection;
         this.direction = direction;
         this.source = source;
@@ -54,7 +58,7 @@ final class Flow {
 
     /** The source has bytes, or has ended. */
     void read() {
-        ByteBuffer chunk = connection.chunk();
+        ByteBuffer chunk = loop.chunk();
         try {
             int count = source.read(chunk);
             if (count < 0) {
@@ -74,7 +78,7 @@ final class Flow {
                 ByteBuffer first = held.peek();
                 int written = target.write(first);
                 heldBytes -= written;
-                connection.held().remove(written);
+                loop.held.remove(written);
                 if (first.hasRemaining()) {
                     return;
                 }
@@ -99,17 +103,17 @@ final class Flow {
     /** Nobody will take what is held. */
     void drop() {
         held.clear();
-        connection.held().remove(heldBytes);
+        loop.held.remove(heldBytes);
         heldBytes = 0;
     }
 
     private boolean mayRead() {
         int own = heldBytes + delayedBytes;
-        return !ended && (own == 0 || own < HELD_LIMIT && !connection.held().areTooMany());
+        return !ended && (own == 0 || own < HELD_LIMIT && !loop.held.areTooMany());
     }
 
     private boolean swallows() {
-        return lost || connection.isCut(direction);
+        return lost || faults.isCut(direction);
     }
 
     private void pass(ByteBuffer chunk) throws IOException {
@@ -117,7 +121,7 @@ final class Flow {
             lose();
             return;
         }
-        Duration delay = connection.delay(direction);
+        Duration delay = faults.delay(direction);
         if (!delay.isZero() || !delayed.isEmpty()) {
             passLater(copy(chunk), delay);
             return;
@@ -143,13 +147,13 @@ final class Flow {
         int count = chunk.remaining();
         delayed.add(chunk);
         delayedBytes += count;
-        connection.held().add(count);
+        loop.held.add(count);
         source.wantRead(mayRead());
-        connection.after(delay, () -> {
+        loop.after(delay, () -> {
             // Not always this chunk: once the delay is shortened, later ones are due sooner.
             ByteBuffer oldest = delayed.remove();
             delayedBytes -= oldest.remaining();
-            connection.held().remove(oldest.remaining());
+            loop.held.remove(oldest.remaining());
             if (lost || !target.isOpen()) {
                 return;
             }
@@ -162,7 +166,7 @@ final class Flow {
     private void hold(ByteBuffer chunk) {
         held.add(chunk);
         heldBytes += chunk.remaining();
-        connection.held().add(chunk.remaining());
+        loop.held.add(chunk.remaining());
         source.wantRead(false);
     }
 
@@ -177,7 +181,7 @@ final class Flow {
     }
 
     private void endWhenEmpty() {
-        if (ended && !lost && held.isEmpty() && delayed.isEmpty()) {
+        if (isOver()) {
             target.endOutput();
             connection.flowEnded();
         }

@@ -35,7 +35,7 @@ public final class Links implements AutoCloseable {
             control.start();
             return links;
         } catch (IOException failed) {
-            loop.abandon();
+            loop.closeAll();
             throw failed;
         }
     }

@@ -18,11 +18,6 @@ import java.util.function.Supplier;
  * between two reads and never in the middle of one. Asleep when no byte moves.
  */
 final class RelayLoop implements AutoCloseable {
-    /** What a channel does when it is ready. */
-    @FunctionalInterface
-    interface Ready {
-        void ready();
-    }
 
     private record Timer(long dueNanos, Runnable task) {
     }
@@ -50,7 +45,7 @@ final class RelayLoop implements AutoCloseable {
     }
 
     /** Registers a channel with no interest yet. On the loop's thread, or before it starts. */
-    SelectionKey register(SelectableChannel channel, Ready ready) throws IOException {
+    SelectionKey register(SelectableChannel channel, Runnable ready) throws IOException {
         channel.configureBlocking(false);
         return channel.register(selector, 0, ready);
     }
@@ -95,15 +90,10 @@ final class RelayLoop implements AutoCloseable {
         }
     }
 
-    /** Closes what was registered, if the loop was never started. */
-    void abandon() throws IOException {
-        closeAll();
-    }
-
     private void run() {
         try {
             while (!closed) {
-                selector.select(key -> ((Ready) key.attachment()).ready(), timeoutMillis());
+                selector.select(key -> ((Runnable) key.attachment()).run(), timeoutMillis());
                 runTasks();
                 runTimers();
             }
@@ -113,7 +103,8 @@ final class RelayLoop implements AutoCloseable {
         }
     }
 
-    private void closeAll() throws IOException {
+    /** Closes what was registered. On the loop's thread, or if that was never started. */
+    void closeAll() throws IOException {
         try (selector) {
             for (SelectionKey key : selector.keys()) {
                 key.channel().close();

@@ -2,10 +2,8 @@ package dev.holdfast.node.links;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.List;
 
 /** A connection that one node opened to another: two sockets and the two flows between them. */
@@ -30,8 +28,8 @@ final class RelayedConnection {
         this.relays = relays;
         this.client = client;
         this.server = server;
-        this.request = new Flow(this, opened, client, server);
-        this.response = new Flow(this, opened.opposite(), server, client);
+        this.request = new Flow(relays, this, opened, client, server);
+        this.response = new Flow(relays, this, opened.opposite(), server, client);
     }
 
     private void connect(SocketChannel upstream, InetSocketAddress real) throws IOException {
@@ -75,7 +73,7 @@ final class RelayedConnection {
      * sending into nothing.
      */
     void targetDied(Flow flow) {
-        if (isCut(flow.direction().opposite())) {
+        if (relays.faults().isCut(flow.direction().opposite())) {
             flow.lose();
         } else {
             reset();
@@ -90,26 +88,6 @@ final class RelayedConnection {
         }
     }
 
-    boolean isCut(Direction direction) {
-        return relays.faults().isCut(direction);
-    }
-
-    Duration delay(Direction direction) {
-        return relays.faults().delay(direction);
-    }
-
-    void after(Duration delay, Runnable task) {
-        relays.loop().after(delay, task);
-    }
-
-    ByteBuffer chunk() {
-        return relays.loop().chunk();
-    }
-
-    HeldBytes held() {
-        return relays.loop().held;
-    }
-
     private void connected() {
         server.connected();
         client.wantRead(true);
@@ -119,7 +97,7 @@ final class RelayedConnection {
     /** Nothing listens there: the client is told by a reset, unless the way back to it is cut. */
     private void serverGone() {
         server.close();
-        if (isCut(response.direction())) {
+        if (relays.faults().isCut(response.direction())) {
             request.lose();
             response.lose();
         } else {
