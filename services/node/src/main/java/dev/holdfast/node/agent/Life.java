@@ -19,6 +19,7 @@ import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.BeatFiling;
@@ -52,6 +53,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Life.class);
     private static final Duration FILING = Duration.ofSeconds(1);
+    private static final Duration GUARD_LOOK = Duration.ofMillis(100);
     /** Recovery answers as soon as the time is over that the specifications give its guests; it never takes longer. */
     private static final Duration GUESTS_END = GuestSpec.LONGEST_STOP_GRACE.plusMinutes(1);
 
@@ -98,7 +100,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         }
         around.nodes().accept(settings);
         incarnation = nextIncarnation();
-        around.guardWatch().awaitNothingAlive(guard);
+        awaitNothingAlive();
         device = switch (guard.device()) {
             case Answer.Given<Optional<WatchdogDevice>> given -> given.value();
             case Answer.Refused<Optional<WatchdogDevice>> refused ->
@@ -119,6 +121,27 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         filing.begin();
         LOG.info("lease=none node={} incarnation={} begins", around.facts().node(), incarnation);
         heart.begin();
+    }
+
+    /** Returns once the guard holds no guest and is not killing any. Waits as long as that takes. */
+    private void awaitNothingAlive() throws IOException, InterruptedException {
+        while (true) {
+            switch (guard.status()) {
+                case Answer.Given<GuardStatus> given -> {
+                    if (isQuiet(given.value())) {
+                        return;
+                    }
+                }
+                case Answer.Refused<GuardStatus> refused ->
+                    throw new IOException("cannot get the status of the guard: " + refused.detail());
+            }
+            Thread.sleep(GUARD_LOOK);
+        }
+    }
+
+    private static boolean isQuiet(GuardStatus status) {
+        boolean atRest = status.state() == GuardStatus.State.UNARMED || status.state() == GuardStatus.State.EXPIRED;
+        return atRest && status.guests() == 0;
     }
 
     private Incarnation nextIncarnation() throws Refused, IOException {

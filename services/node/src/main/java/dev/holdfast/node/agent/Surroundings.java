@@ -38,7 +38,6 @@ public record Surroundings(
         LeaseClock leaseClock,
         WitnessClock witnessClock,
         ClockReading clockOrigin,
-        GuardWatch guardWatch,
         Consumer<ClusterSettings> nodes,
         Supplier<PoolHealth> pool,
         Supplier<MachineHost> host,

@@ -31,7 +31,6 @@ import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.ClusterLog;
 import dev.holdfast.node.agent.Follower;
-import dev.holdfast.node.agent.GuardWatch;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
 import dev.holdfast.node.disk.NodeDisks;
@@ -208,7 +207,7 @@ final class NodeBeans {
         ClockReading origin = clock.read();
         Agent agent = new Agent(new Surroundings(
                 facts, clients, decoder, encoders.byService(), LeaseClock.startingNow(clock), WitnessClock.startingAt(origin, clock), origin,
-                new GuardWatch(), routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
+                routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);

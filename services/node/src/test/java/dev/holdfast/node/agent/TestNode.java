@@ -41,7 +41,6 @@ final class TestNode {
                 LeaseClock.startingNow(() -> now),
                 WitnessClock.startingAt(now, () -> now),
                 now,
-                new GuardWatch(),
                 settings -> {},
                 () -> null,
                 () -> null,
