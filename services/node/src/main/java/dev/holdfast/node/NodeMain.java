@@ -154,15 +154,10 @@ public final class NodeMain {
      * Runs a node until the process ends.
      *
      * @param hasBroker whether the broker is in this process
+     * @param first done before the broker is made
      * @param services started in this order once the broker serves
      */
-    static void run(NodeConfig config, NodeFolder folder, boolean hasBroker, List<NodeService> services)
-            throws IOException, InterruptedException {
-        run(config, folder, hasBroker, () -> { }, services);
-    }
-
-    /** @param first done before the broker is made */
-    private static void run(
+    static void run(
             NodeConfig config, NodeFolder folder, boolean hasBroker, Start first, List<NodeService> services)
             throws IOException, InterruptedException {
         Files.createDirectories(folder.run());

@@ -12,6 +12,6 @@ final class BrokerOnlyMain {
 
     public static void main(String[] args) {
         Path file = Path.of(args[0]).toAbsolutePath();
-        NodeMain.runOrEnd(() -> NodeMain.run(ConfigFile.readNode(file), new NodeFolder(file.getParent()), true, List.of()));
+        NodeMain.runOrEnd(() -> NodeMain.run(ConfigFile.readNode(file), new NodeFolder(file.getParent()), true, () -> { }, List.of()));
     }
 }

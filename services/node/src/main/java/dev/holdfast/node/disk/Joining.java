@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
+import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.message.OperatorCommand.ConfirmOff;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
 import dev.holdfast.core.message.OperatorCommand.Request;
@@ -89,12 +90,12 @@ final class Joining {
                     + node.liveness().name().toLowerCase(Locale.ROOT));
             return AGAIN;
         }
-        PeerLog.Answer answer = log.ask(request, "its disk went back: " + why);
-        LOG.info("{}: {}", answer.accepted() ? "accepted" : "refused", answer.text());
+        CommandAnswered answer = log.ask(request, "its disk went back: " + why);
+        LOG.info("{}: {}", answer.accepted() ? "accepted" : "refused", answer.answer());
         if (answer.accepted()) {
             return Duration.ZERO;
         }
-        reasons.accept(why + ". It cannot rejoin yet: " + answer.text());
+        reasons.accept(why + ". It cannot rejoin yet: " + answer.answer());
         return AFTER_REFUSAL;
     }
 

@@ -24,7 +24,6 @@ import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -47,9 +46,6 @@ final class PeerLog {
     private final KafkaClients clients;
     private final ClusterLog log;
     private boolean isThatOfTheCluster;
-
-    /** What an operator's command came to. */
-    record Answer(boolean accepted, String text) {}
 
     /** As recovery, which may ask things of the cluster for its node. */
     PeerLog(NodeConfig config, NodeFolder folder) {
@@ -98,7 +94,7 @@ final class PeerLog {
      *
      * @throws KafkaException if the log does not take it, or nobody answers
      */
-    Answer ask(OperatorCommand.Request request, String why) throws InterruptedException {
+    CommandAnswered ask(OperatorCommand.Request request, String why) throws InterruptedException {
         String id = UUID.randomUUID().toString();
         OperatorCommand command =
                 new OperatorCommand(id, "node " + config.node(), why, InstantSource.system().instant(), request);
@@ -116,25 +112,18 @@ final class PeerLog {
         }
     }
 
-    private static Answer await(String id, TopicReader events) {
+    private static CommandAnswered await(String id, TopicReader events) {
         long deadline = System.nanoTime() + ANSWER.toNanos();
         while (System.nanoTime() < deadline) {
             for (Received received : events.poll(POLL)) {
-                Optional<Answer> answer = answerTo(id, received);
-                if (answer.isPresent()) {
-                    return answer.get();
+                if (received instanceof Received.Message message
+                        && message.body() instanceof Decision decision
+                        && decision.event() instanceof CommandAnswered answered
+                        && answered.commandId().equals(id)) {
+                    return answered;
                 }
             }
         }
         throw new TimeoutException("no answer within " + ANSWER.toSeconds() + " s: there is no decision maker");
-    }
-
-    private static Optional<Answer> answerTo(String id, Received received) {
-        return received instanceof Received.Message message
-                        && message.body() instanceof Decision decision
-                        && decision.event() instanceof CommandAnswered answered
-                        && answered.commandId().equals(id)
-                ? Optional.of(new Answer(answered.accepted(), answered.answer()))
-                : Optional.empty();
     }
 }

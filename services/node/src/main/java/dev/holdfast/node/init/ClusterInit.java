@@ -97,9 +97,7 @@ public final class ClusterInit {
      */
     public void createReplacement(NodeConfig config, MachineIdentity identity) throws IOException {
         NodeFolder node = folder.node(config.node());
-        if (Files.exists(node.root()) && !isEmptyFolder(node.root())) {
-            throw new ExistingData(node.root());
-        }
+        refuseExistingData(node.root());
         createFolders(config, node);
         identity.write(node.identity());
         if (config.isVoter()) {
@@ -118,9 +116,7 @@ public final class ClusterInit {
     public void createAdded(NodeConfig config) throws IOException {
         NodeFolder node = folder.node(config.node());
         if (!Files.exists(node.nodeYaml())) {
-            if (Files.exists(node.root()) && !isEmptyFolder(node.root())) {
-                throw new ExistingData(node.root());
-            }
+            refuseExistingData(node.root());
             createFolders(config, node);
             MachineIdentity.fresh().write(node.identity());
             ConfigFile.write(node.nodeYaml(), config);
@@ -161,10 +157,13 @@ public final class ClusterInit {
             throw new ExistingData(folder.root());
         }
         for (String node : config.nodes()) {
-            Path root = folder.node(node).root();
-            if (Files.exists(root) && !isEmptyFolder(root)) {
-                throw new ExistingData(root);
-            }
+            refuseExistingData(folder.node(node).root());
+        }
+    }
+
+    private static void refuseExistingData(Path root) throws IOException {
+        if (Files.exists(root) && !isEmptyFolder(root)) {
+            throw new ExistingData(root);
         }
     }
 

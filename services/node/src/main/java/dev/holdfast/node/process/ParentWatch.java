@@ -1,6 +1,7 @@
 package dev.holdfast.node.process;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,11 +38,9 @@ public final class ParentWatch {
     }
 
     private static void awaitEndOfInput(Runnable onGone) {
-        byte[] ignored = new byte[256];
         try {
-            while (System.in.read(ignored) >= 0) {
-                // Nothing is ever asked this way.
-            }
+            // Nothing is ever asked this way.
+            System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException broken) {
             // As good as its end.
         }
