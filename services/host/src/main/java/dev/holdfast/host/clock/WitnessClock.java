@@ -17,6 +17,6 @@ public interface WitnessClock {
      * the same clock, in whatever process.
      */
     static WitnessClock startingAt(ClockReading origin, MachineClock machine) {
-        return new SmallerAdvance(origin, machine);
+        return () -> Duration.ofNanos(origin.rawNanos() + machine.read().smallerAdvanceSince(origin));
     }
 }
