@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.VarHandle;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -35,13 +33,10 @@ public abstract class LinuxCalls implements AutoCloseable {
 
     static final int MOST_BYTES = 64 * 1024;
 
-    private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
-    private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
-
     private static final MethodHandle STRERROR = Linkage.call("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));
 
     final Arena arena = Arena.ofConfined();
-    final MemorySegment state = arena.allocate(STATE);
+    final MemorySegment state = arena.allocate(Linkage.ERRNO_LAYOUT);
     private MemorySegment bytes;
 
     /** Room for what a call writes; made at the first need. */
@@ -85,7 +80,7 @@ public abstract class LinuxCalls implements AutoCloseable {
     }
 
     int errno() {
-        return (int) ERRNO.get(state, 0L);
+        return Linkage.errno(state);
     }
 
     @SuppressWarnings("restricted") // strerror(3) gives a text that ends with a zero.
@@ -98,18 +93,16 @@ public abstract class LinuxCalls implements AutoCloseable {
     }
 
     static IOException thrown(Throwable failure) {
-        return switch (failure) {
-            case IOException expected -> expected;
-            case Error error -> throw error;
-            case RuntimeException unexpected -> throw unexpected;
-            default -> throw new IllegalStateException(failure);
-        };
+        if (failure instanceof IOException expected) {
+            return expected;
+        }
+        throw Linkage.unexpected(failure);
     }
 
     /** One that leaves its errno in {@link #state}, its first argument. */
     static MethodHandle call(String name, FunctionDescriptor shape, Linker.Option... options) {
         List<Linker.Option> all = new ArrayList<>(List.of(options));
-        all.add(Linker.Option.captureCallState("errno"));
+        all.add(Linkage.WITH_ERRNO);
         return Linkage.call(name, shape, all.toArray(Linker.Option[]::new));
     }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.host.network;
 
-import java.util.HexFormat;
-
 /**
  * A network interface.
  *
@@ -11,10 +9,4 @@ import java.util.HexFormat;
  * @param hardware its hardware address; empty if it has none
  * @param mtu its largest packet, in bytes
  */
-record Link(int index, boolean up, boolean ethernet, byte[] hardware, int mtu) {
-
-    @Override
-    public String toString() {
-        return index + " " + HexFormat.ofDelimiter(":").formatHex(hardware);
-    }
-}
+record Link(int index, boolean up, boolean ethernet, byte[] hardware, int mtu) {}

@@ -11,8 +11,8 @@ import java.lang.invoke.VarHandle;
 /** Finds functions of the C library and reads errno after them. */
 public final class Linkage {
 
-    static final StructLayout ERRNO_LAYOUT = Linker.Option.captureStateLayout();
-    static final Linker.Option WITH_ERRNO = Linker.Option.captureCallState("errno");
+    public static final StructLayout ERRNO_LAYOUT = Linker.Option.captureStateLayout();
+    public static final Linker.Option WITH_ERRNO = Linker.Option.captureCallState("errno");
     private static final VarHandle ERRNO = ERRNO_LAYOUT.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
     private Linkage() {}
@@ -27,12 +27,12 @@ public final class Linkage {
     }
 
     /** The errno that a call {@link #WITH_ERRNO} left. */
-    static int errno(MemorySegment state) {
+    public static int errno(MemorySegment state) {
         return (int) ERRNO.get(state, 0L);
     }
 
     /** For what a method handle is declared to throw and never does. */
-    static RuntimeException unexpected(Throwable failure) {
+    public static RuntimeException unexpected(Throwable failure) {
         if (failure instanceof Error error) {
             throw error;
         }
