@@ -43,13 +43,9 @@ public final class HardwareVirtualization {
      *
      * @param runAs options of setpriv(1) for the account that the machine runs as; empty for this process's own
      */
-    static void check(List<String> runAs) throws IOException {
-        check(isThere(), runAs);
-    }
-
     static void check(List<String> runAs, Lookups lookups) throws IOException {
         lookups.get(List.of(DEVICE, runAs), List.of(DEVICE), Boolean.class, () -> {
-            check(runAs);
+            check(isThere(), runAs);
             return true;
         });
     }

@@ -2,6 +2,7 @@ package dev.holdfast.qemu.command;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ public final class MachineCopy {
         MachineSpec machine = spec.machine();
         QemuProgram qemu = QemuProgram.require();
         if (machine.accelerator() == MachineSpec.Accelerator.KVM) {
-            HardwareVirtualization.check(List.of());
+            HardwareVirtualization.check(List.of(), Lookups.fresh());
         }
         UefiFiles firmware = machine.firmware() == MachineSpec.Firmware.UEFI ? UefiFiles.of(volume) : null;
         Map<Integer, String> taps = new TreeMap<>();
@@ -45,8 +46,8 @@ public final class MachineCopy {
             }
         }
         Files.createDirectories(sockets.folder());
-        QemuCommand.Here here =
-                new QemuCommand.Here(qemu.path(), qemu.type(machine.type()), volume, address, sockets, firmware, taps);
+        String type = qemu.type(machine.type(), Lookups.fresh());
+        QemuCommand.Here here = new QemuCommand.Here(qemu.path(), type, volume, address, sockets, firmware, taps);
         return new QemuCommand(spec.storageName(), machine, here, Discs.missing(machine, volume, List.of()))
                 .arguments();
     }

@@ -6,11 +6,9 @@ import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MachineSockets;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,10 +29,6 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs) {
         this(guest, machine, here, missingDiscs, BridgeMtus.of(machine));
-    }
-
-    QemuCommand(String guest, MachineSpec machine, Here here) {
-        this(guest, machine, here, Set.of());
     }
 
     /** A controller has as many ports. */
@@ -184,13 +178,8 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     /** Of a card that has none in the specification: the same on every node, and another for every guest. */
     static String mac(String guest, int card) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest((guest + "/" + card).getBytes(StandardCharsets.UTF_8));
-            return "52:54:00:%02x:%02x:%02x".formatted(hash[0], hash[1], hash[2]);
-        } catch (NoSuchAlgorithmException everyJavaHasIt) {
-            throw new IllegalStateException(everyJavaHasIt);
-        }
+        byte[] hash = HexFormat.of().parseHex(Likeness.hash(guest + "/" + card));
+        return "52:54:00:%02x:%02x:%02x".formatted(hash[0], hash[1], hash[2]);
     }
 
     private static String server(String prefix, Path socket) {

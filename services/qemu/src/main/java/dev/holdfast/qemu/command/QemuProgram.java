@@ -53,10 +53,6 @@ public final class QemuProgram {
      * @param wanted {@code null} for the newest
      * @throws IOException if this QEMU does not know it
      */
-    String type(String wanted) throws IOException {
-        return type(wanted, Lookups.fresh());
-    }
-
     String type(String wanted, Lookups lookups) throws IOException {
         String known = lookups.get(program, List.of(program), String.class, this::types);
         if (wanted == null) {

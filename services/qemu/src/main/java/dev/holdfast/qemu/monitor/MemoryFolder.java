@@ -1,5 +1,6 @@
 package dev.holdfast.qemu.monitor;
 
+import dev.holdfast.host.file.Durable;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -213,9 +214,7 @@ public record MemoryFolder(Path folder) {
         }
         if (any) {
             // Until then a loss of power could bring the name back.
-            try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-                names.force(true);
-            }
+            Durable.sync(folder);
         }
     }
 
