@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -34,6 +34,7 @@ public final class YamlSection {
     /** In a file with secrets, a name of another form is not shown: it may be the rest of a broken line. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_-]{1,24}");
 
+    private static final Map<String, Boolean> FLAGS = Map.of("true", true, "false", false);
     private static final String TWICE = "is given twice: keep one of them";
 
     private final String path;
@@ -134,52 +135,34 @@ public final class YamlSection {
     }
 
     public boolean flag(String field, boolean otherwise) {
-        Optional<String> text = scalar(field);
-        if (text.isPresent() && !text.get().equals("true") && !text.get().equals("false")) {
-            refuse(field, text.get(), "must be true or false");
-            return otherwise;
-        }
-        return text.map(Boolean::valueOf).orElse(otherwise);
+        return parsed(field, text -> Optional.ofNullable(FLAGS.get(text)), "must be true or false").orElse(otherwise);
     }
 
     public Duration duration(String field, Duration otherwise) {
-        Optional<String> text = scalar(field);
-        if (text.isEmpty()) {
-            return otherwise;
-        }
-        return DurationText.parse(text.get()).orElseGet(() -> {
-            refuse(field, text.get(), DurationText.FORM);
-            return otherwise;
-        });
+        return parsed(field, DurationText::parse, DurationText.FORM).orElse(otherwise);
     }
 
     /** A size in bytes; null if the field is missing. */
     public Long size(String field) {
-        Optional<String> text = scalar(field);
-        if (text.isEmpty()) {
-            return null;
-        }
-        Optional<Long> size = ByteSizeText.parse(text.get());
-        if (size.isEmpty()) {
-            refuse(field, text.get(), ByteSizeText.FORM);
-        }
-        return size.orElse(null);
+        return parsed(field, ByteSizeText::parse, ByteSizeText.FORM).orElse(null);
     }
 
     /** One of an enum's names in lower case. */
     public <E extends Enum<E>> E choice(String field, Class<E> kind, E otherwise) {
+        Map<String, E> byWord = new LinkedHashMap<>();
+        Stream.of(kind.getEnumConstants()).forEach(constant -> byWord.put(word(constant.name()), constant));
+        String rule = "must be " + String.join(" or ", byWord.keySet());
+        return parsed(field, text -> Optional.ofNullable(byWord.get(text)), rule).orElse(otherwise);
+    }
+
+    /** Empty if the field is missing, or is refused by that rule because the parser finds no value. */
+    private <T> Optional<T> parsed(String field, Function<String, Optional<T>> parser, String rule) {
         Optional<String> text = scalar(field);
-        if (text.isEmpty()) {
-            return otherwise;
+        Optional<T> value = text.flatMap(parser);
+        if (text.isPresent() && value.isEmpty()) {
+            refuse(field, text.get(), rule);
         }
-        return Stream.of(kind.getEnumConstants())
-                .filter(constant -> word(constant.name()).equals(text.get())).findFirst()
-                .orElseGet(() -> {
-                    refuse(field, text.get(), "must be " + Stream.of(kind.getEnumConstants())
-                            .map(constant -> word(constant.name()))
-                            .collect(Collectors.joining(" or ")));
-                    return otherwise;
-                });
+        return value;
     }
 
     /** How a name of Java is written as a value. */
@@ -204,18 +187,11 @@ public final class YamlSection {
 
     /** A sequence of scalars; empty if the field is missing. */
     public List<String> texts(String field) {
-        Node node = ask(field);
-        if (node == null) {
-            return List.of();
-        }
-        if (!(node instanceof SequenceNode sequence)) {
-            refuse(field, shown(node), "must be a list, for example [one, two] or one '- entry' a line");
-            return List.of();
-        }
+        List<Node> entries = entries(field, "must be a list, for example [one, two] or one '- entry' a line");
         List<String> texts = new ArrayList<>();
-        for (int i = 0; i < sequence.getValue().size(); i++) {
+        for (int i = 0; i < entries.size(); i++) {
             String entry = "%s[%d]".formatted(field, i);
-            Node value = sequence.getValue().get(i);
+            Node value = entries.get(i);
             problems.locate(full(entry), lineOf(value));
             texts.add(scalar(entry, value).orElse(""));
         }
@@ -233,23 +209,25 @@ public final class YamlSection {
     }
 
     private List<YamlSection> sections(String field, Supplier<Problems> ofEntry) {
-        Node node = ask(field);
-        if (node == null) {
-            return List.of();
-        }
-        if (!(node instanceof SequenceNode sequence)) {
-            refuse(field, shown(node), "must be a list, one '- field: value' for each entry");
-            return List.of();
-        }
+        List<Node> entries = entries(field, "must be a list, one '- field: value' for each entry");
         List<YamlSection> sections = new ArrayList<>();
-        for (int i = 0; i < sequence.getValue().size(); i++) {
+        for (int i = 0; i < entries.size(); i++) {
             String entry = full("%s[%d]".formatted(field, i));
-            Node value = sequence.getValue().get(i);
+            Node value = entries.get(i);
             Problems its = ofEntry.get();
             its.locate(entry, lineOf(value));
             sections.add(of(value, entry, its));
         }
         return sections;
+    }
+
+    /** Empty if the field is missing, or is refused by that rule because it is no sequence. */
+    private List<Node> entries(String field, String rule) {
+        Node node = ask(field);
+        if (node != null && !(node instanceof SequenceNode)) {
+            refuse(field, shown(node), rule);
+        }
+        return node instanceof SequenceNode sequence ? sequence.getValue() : List.of();
     }
 
     /** The names of its fields, in the order of the file. */
