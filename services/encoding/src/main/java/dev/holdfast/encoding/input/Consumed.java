@@ -24,8 +24,13 @@ public record Consumed(
 
     /** The same record, which everybody who reads it in the journal takes as refused for that reason. */
     public Consumed refused(String reason) {
+        return with(KeptHeaders.REFUSED_RECORD, reason);
+    }
+
+    /** The same record with that header too. */
+    Consumed with(String header, String text) {
         Map<String, byte[]> more = new HashMap<>(headers);
-        more.put(KeptHeaders.REFUSED_RECORD, reason.getBytes(StandardCharsets.UTF_8));
+        more.put(header, text.getBytes(StandardCharsets.UTF_8));
         return with(more);
     }
 

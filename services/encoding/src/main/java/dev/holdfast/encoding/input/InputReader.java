@@ -13,8 +13,6 @@ import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.signature.SignedRecord;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -58,12 +56,8 @@ public final class InputReader {
     public static Consumed journalled(Consumed record, Reading reading) {
         return reading.refused()
                 .filter(refused -> refused.field().equals(ValueCodec.SCHEMA_ID))
-                .map(refused -> {
-                    Map<String, byte[]> headers = new HashMap<>(record.headers());
-                    headers.putIfAbsent(KeptHeaders.REFUSED_SCHEMA,
-                            (refused.excerpt() + ": " + refused.reason()).getBytes(StandardCharsets.UTF_8));
-                    return new Consumed(record.at(), record.recordedAt(), record.key(), record.value(), headers);
-                })
+                .filter(refused -> !record.headers().containsKey(KeptHeaders.REFUSED_SCHEMA))
+                .map(refused -> record.with(KeptHeaders.REFUSED_SCHEMA, refused.excerpt() + ": " + refused.reason()))
                 .orElse(record);
     }
 

@@ -16,8 +16,6 @@ import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,9 +53,7 @@ public final class SchemaGate {
         }
         String refusal =
                 ByteBuffer.wrap(record.value()).getInt(1) + ": not in force yet; run 'holdfast schemas register'";
-        Map<String, byte[]> headers = new HashMap<>(record.headers());
-        headers.put(KeptHeaders.REFUSED_SCHEMA, refusal.getBytes(StandardCharsets.UTF_8));
-        return record.with(headers);
+        return record.with(KeptHeaders.REFUSED_SCHEMA, refusal);
     }
 
     private static boolean needsItsSchema(Record body) {

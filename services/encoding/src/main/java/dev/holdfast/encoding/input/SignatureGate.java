@@ -3,7 +3,6 @@ package dev.holdfast.encoding.input;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.signature.SignedRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -39,8 +38,7 @@ public final class SignatureGate {
         }
         Consumed kept = record.with(headers);
         if (isSigned && authorship(settings).of(kept) instanceof Authorship.Author.Impostor impostor) {
-            headers.put(KeptHeaders.REFUSED_SIGNATURE, impostor.reason().getBytes(StandardCharsets.UTF_8));
-            return record.with(headers);
+            return kept.with(KeptHeaders.REFUSED_SIGNATURE, impostor.reason());
         }
         return kept;
     }
