@@ -206,7 +206,8 @@ final class NodeBeans {
         MachineClock clock = SystemClock.INSTANCE;
         ClockReading origin = clock.read();
         Agent agent = new Agent(new Surroundings(
-                facts, clients, decoder, encoders.byService(), LeaseClock.startingNow(clock), WitnessClock.startingAt(origin, clock), origin,
+                facts, clients, decoder, encoders.byService(), LeaseClock.startingNow(clock),
+                WitnessClock.startingAt(origin, clock), origin,
                 routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
