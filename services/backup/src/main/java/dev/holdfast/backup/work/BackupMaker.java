@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Makes a backup in the node's process, which ends when its heap is full: nothing that this calls may hold a list of the volume's files,
- * or a whole answer of restic or of the target. No other class of that process needs the jar of backups.
+ * or a whole answer of restic or of the target.
  */
 record BackupMaker(NodeConfig config, NodeFolder folder, Map<String, String> nodeAddresses) {
 

@@ -27,7 +27,6 @@ public final class WorkerProcess {
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     private static final Duration LAST_LINE_WITHIN = Duration.ofSeconds(10);
-    /** By name: the class needs the jar of backups, which a supervisor of an older release does not give the node. */
     private static final String MAIN = ProofWorker.class.getName();
 
     private final Process process;
