@@ -27,7 +27,6 @@ import picocli.CommandLine.Spec;
         versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         description = "Keep guests running on a cluster, and restart them elsewhere if a node fails.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast up                         start the cluster in the folder, or a new one with three nodes",
             "  ./holdfast create clinic              create a cluster of this machine and two others",
@@ -156,7 +155,7 @@ public final class Holdfast implements Runnable, Root {
                 .width(HELP_WIDTH)
                 .autoWidth(false);
         if (spec.usageMessage().footerHeading().isEmpty()) {
-            spec.usageMessage().footerHeading("%n");
+            spec.usageMessage().footerHeading("%nExamples:%n");
         }
         spec.usageMessage().footer(Arrays.stream(spec.usageMessage().footer()).map(Wording::here).toArray(String[]::new));
         spec.usageMessage().description(

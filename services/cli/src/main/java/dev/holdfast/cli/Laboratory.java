@@ -31,7 +31,7 @@ final class Laboratory {
         CommandLine line = new CommandLine(new NotInstalled(name))
                 .setCommandName(name)
                 .setUnmatchedOptionsArePositionalParams(true);
-        line.getCommandSpec().usageMessage().footer("Example:", "  apt install ./holdfast-lab.deb");
+        line.getCommandSpec().usageMessage().footerHeading("%n").footer("Example:", "  apt install ./holdfast-lab.deb");
         return line;
     }
 

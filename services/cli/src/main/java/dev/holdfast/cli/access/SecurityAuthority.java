@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "authority",
         description = "Replace the cluster's certificate authority without downtime.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast security authority renew",
             "  ./holdfast security authority retire",
@@ -24,7 +23,6 @@ final class SecurityAuthority extends Group {
                 "Create a new certificate authority in this folder and switch all nodes to it.",
                 "The old authority stays trusted until you retire it. Computers that are not nodes need the new authority.pem at once.",
             },
-            footerHeading = "%nExamples:%n",
             footer = "  ./holdfast security authority renew")
     static final class Renew extends AccessVerb {
 
@@ -40,7 +38,6 @@ final class SecurityAuthority extends Group {
     @Command(
             name = "retire",
             description = "Refuse all certificates of the old authority and close their connections.",
-            footerHeading = "%nExamples:%n",
             footer = "  ./holdfast security authority retire")
     static final class Retire extends AccessVerb {
 

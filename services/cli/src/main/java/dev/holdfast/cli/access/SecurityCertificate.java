@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
             "A program uses it on port 19092 of the brokers. It is for programs that cannot use the password. "
                     + "For example, the brokers refuse the SCRAM login of librdkafka before 2.6.1.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security certificate auditor --file dashboard.pem --days 365")
 final class SecurityCertificate extends Verb {
 

@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
             "Commands log in to the brokers as 'operator', with the password in security/operator.password next to cluster.yaml. "
                     + "Set HOLDFAST_USER and HOLDFAST_PASSWORD_FILE to use another user and file.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast security enable",
             "  ./holdfast security user add nightshift --role operate",

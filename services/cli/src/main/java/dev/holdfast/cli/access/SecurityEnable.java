@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
                     + "each other machine. If it is interrupted, run it again.",
             "A cluster that already has access control gets the rules of this release, without a restart.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security enable")
 final class SecurityEnable extends SetupVerb {
 

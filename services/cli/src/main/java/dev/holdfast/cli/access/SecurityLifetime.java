@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
             "Set the lifetime of the certificates that nodes issue for themselves.",
             "Nodes renew their certificates after half of the lifetime.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security lifetime 90d")
 final class SecurityLifetime extends AccessVerb {
 

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
             "List the certificates in this folder and when they expire.",
             "For a node on another machine, run './holdfast security list' there, in a folder with the cluster.yaml.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security list")
 final class SecurityList extends Verb {
 

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "The password is written to security/USER.password in this folder and is not shown. "
                     + "Connections that use the old password close within 30 s.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security password operator")
 final class SecurityPassword extends Verb {
 

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
             "Nodes on this host use them for their next connection, without a restart. For a node on another machine, the files are "
                     + "created here. Copy each into that node's 'security' folder under a temporary name, then rename it.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast security renew   all nodes and the administrator",
             "  ./holdfast security renew b --days 30",

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
             "Revoke a certificate, or all certificates of a node's machine.",
             "This is permanent and closes their open connections. A revoked machine can return only as a new one, with 'node replace'.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast security revoke dashboard.pem",
             "  ./holdfast security revoke --node b   the machine of b was stolen",

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
             "look: read everything. operate: also start, stop and move guests. administrate: also define what runs and under which "
                     + "account.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast security user add nightshift --role operate",
         subcommands = {SecurityUser.Add.class, SecurityUser.Show.class, SecurityUser.SetRole.class, SecurityUser.Remove.class})
 final class SecurityUser extends Group {
@@ -32,7 +31,6 @@ final class SecurityUser extends Group {
     @Command(
             name = "add",
             description = "Add a person with a random password.",
-            footerHeading = "%nExamples:%n",
             footer = "  ./holdfast security user add nightshift --role operate")
     static final class Add extends AccessVerb {
 
@@ -60,7 +58,6 @@ final class SecurityUser extends Group {
     @Command(
             name = "list",
             description = "List the users that have a password, with their roles.",
-            footerHeading = "%nExamples:%n",
             footer = "  ./holdfast security user list")
     static final class Show extends Verb {
 
@@ -83,7 +80,6 @@ final class SecurityUser extends Group {
     @Command(
             name = "role",
             description = "Give a person another role.",
-            footerHeading = "%nExamples:%n",
             footer = "  ./holdfast security user role nightshift look")
     static final class SetRole extends AccessVerb {
 
@@ -104,7 +100,6 @@ final class SecurityUser extends Group {
     @Command(
             name = "remove",
             description = "Remove a person, or the password of operator or auditor.",
-            footerHeading = "%nExamples:%n",
             footer = "  ./holdfast security user remove nightshift")
     static final class Remove extends AccessVerb {
 

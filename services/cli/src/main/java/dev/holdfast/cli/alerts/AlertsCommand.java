@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "alerts",
         description = "Send an e-mail or call a webhook when the cluster needs a person.",
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast alerts set alerts.yaml", "  ./holdfast alerts test"},
         subcommands = {
             AlertsSet.class,

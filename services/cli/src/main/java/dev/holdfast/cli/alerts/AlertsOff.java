@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
             "Turn alerts off.",
             "The nodes keep their alerts.yaml and stop calling the dead man's switch. 'alerts set' undoes this.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast alerts off")
 final class AlertsOff extends AlertsVerb {
 

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
             "End a silence early.",
             "What is still wrong is sent now.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast alerts resume")
 final class AlertsResume extends AlertsVerb {
 

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "It holds secrets, so it is not on the log: run the command on each machine. No node needs a restart.",
             "infra/examples/alerts.yaml explains the fields.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast alerts set alerts.yaml")
 final class AlertsSet extends AlertsVerb {
 

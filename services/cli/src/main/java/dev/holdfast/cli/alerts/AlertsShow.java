@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "show",
         description = "Show whether alerts are on, the open troubles and the last message.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast alerts show")
 final class AlertsShow extends Verb {
 

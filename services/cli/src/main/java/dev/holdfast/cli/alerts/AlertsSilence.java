@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
             "Hold alerts back during planned work.",
             "The silence ends by itself, or with 'alerts resume'. What is still wrong is sent then.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast alerts silence 2h --why 'new switch'")
 final class AlertsSilence extends AlertsVerb {
 

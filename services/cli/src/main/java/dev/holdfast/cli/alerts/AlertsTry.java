@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
             "Have each live node send a test message to its receivers.",
             "It also works while alerts are off or silenced. The exit code is 1 if a receiver did not take a message.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast alerts test", "  ./holdfast alerts test --node b"})
 final class AlertsTry extends AlertsVerb {
 

@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
                     + "--key.",
         },
         subcommands = AuditSign.class,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast audit",
             "  ./holdfast audit --signatures signatures.txt --key key.pub.pem",

@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
             "Create a key with: openssl genpkey -algorithm ed25519 -out key.pem",
             "Create its public key with: openssl pkey -in key.pem -pubout -out key.pub.pem",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast audit sign --key key.pem --out signatures.txt",
         })

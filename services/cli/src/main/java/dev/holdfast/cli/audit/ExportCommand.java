@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
             "The file is an Avro container. replay, audit, why, timeline, receipt and what-if read it with "
                     + "--file, without a cluster. With --from the file starts at the last checkpoint before that time.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast export all.journal",
             "  ./holdfast export incident.journal --from 2h --mask-names",

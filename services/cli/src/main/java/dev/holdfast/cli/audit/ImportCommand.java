@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
             "Check an exported journal and keep a copy in the data folder.",
             "Read the copy with --file. Importing changes nothing in any cluster.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast import incident.journal",
         })

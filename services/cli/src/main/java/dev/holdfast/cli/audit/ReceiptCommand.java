@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show how long an outage lasted, what data was lost and how it ended.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast receipt                             list all outages",
             "  ./holdfast receipt shop-db                     the last outage of this guest",

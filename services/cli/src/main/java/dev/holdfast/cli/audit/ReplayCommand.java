@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
             "The replay starts at the first entry. If that was deleted, it starts at the oldest checkpoint. "
                     + "It runs in memory and writes nothing.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast replay",
             "  ./holdfast replay --file incident.journal",

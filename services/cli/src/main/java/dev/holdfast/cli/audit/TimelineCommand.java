@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
             "The picture has one lane for each node and guest. Without --from or --all it shows about the last hour of a "
                     + "cluster, or all of a file.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast timeline --from 1h",
             "  ./holdfast timeline --from 1h --guest shop-db --html incident.html",

@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
                     + "acknowledged one. A lease that expired and was renewed between two heartbeats is not detected.",
             "- Times come from the wall clocks of the nodes that wrote the records.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast what-if --profile careful              how much longer would each failover have taken?",
             "  ./holdfast what-if --lease 7s --wd 3s --from 24h  would a shorter lease have been lost since yesterday?",

@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
             "Explain the state of a guest or node, or the reason for a decision.",
             "Shows the evidence, the rule, the decision and what followed.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast why a        why node a was last fenced, or else the last decision about it",
             "  ./holdfast why shop-db  why the guest runs where it does, or why it does not run",

@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "backup",
         description = "Make, prove and restore backups of guests.",
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast backup now shop-db", "  ./holdfast backup list"},
         subcommands = {
             BackupTargetCommand.class,

@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
             "Get one file from a backup.",
             "It follows no link. The file gets mode 600, and its name only when it is whole. See docs/restoring.md.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast backup get shop-db data/postgresql.conf",
             "  ./holdfast backup get shop-db data/pg_hba.conf --before 48h --to old.conf",

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "It reads the log. If the target is installed on this machine, it also asks the target: backups that were thinned out "
                     + "are left out, and snapshots that the log does not know are marked.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast backup list shop-db",
             "  ./holdfast backup list --from vault.yaml          without a cluster",

@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
             "List the files in a backup.",
             "Without GUEST it lists the guests that the target has. With --from it needs no cluster. See docs/restoring.md.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast backup ls shop-db data",
             "  ./holdfast backup ls office /etc --disk system.raw        inside a machine's disk",

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
             "The guest is replicated first, so the backup holds its data as of the request. A node that does not run it does the work.",
             "Exits with 0 if the backup was made.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast backup now shop-db")
 final class BackupNow extends RequestVerb {
 

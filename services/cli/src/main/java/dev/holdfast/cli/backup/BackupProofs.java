@@ -36,7 +36,6 @@ import picocli.CommandLine.Parameters;
             "List the receipts of test restores, or write them as a page for an auditor.",
             "Without --since and --year it covers the last 365 days. './holdfast why DECISION' confirms a receipt.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast backup proofs shop-db", "  ./holdfast backup proofs --year 2026 --html proofs-2026.html"
         })
 final class BackupProofs extends Verb {

@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
             "Test a backup: restore it, start an isolated copy and ask its probe.",
             "The running guest is not touched. Ends with the receipt, and exits with 0 if the backup is proven.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast backup prove shop-db", "  ./holdfast backup prove shop-db --backup 3f9a1c07"})
 final class BackupProve extends RequestVerb {
 

@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
             "Without --as, --replace or --to it brings back a guest that the cluster lacks, and starts it. The data goes to a node on "
                     + "this machine. After an interruption, run the same command again. See docs/restoring.md and docs/disaster.md.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast backup restore shop-db --as shop-old --before 48h",
             "  ./holdfast backup restore shop-db --replace --why 'table deleted'",

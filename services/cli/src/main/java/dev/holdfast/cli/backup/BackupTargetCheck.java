@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "Check that a target answers, takes data and refuses to delete.",
             "Also shows its room. Ends with code 1 if a check fails, or if a node of this machine has another file for it.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast backup target check vault")
 final class BackupTargetCheck extends Verb {
 

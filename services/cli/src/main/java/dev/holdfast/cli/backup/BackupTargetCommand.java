@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "target",
         description = "Set up and check the places that backups go to.",
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast backup target set vault.yaml", "  ./holdfast backup target check vault"},
         subcommands = {BackupTargetSet.class, BackupTargetCheck.class, BackupTargetList.class, BackupTargetRenew.class})
 final class BackupTargetCommand extends Group {}

@@ -17,7 +17,6 @@ import picocli.CommandLine.Command;
             "List the targets that are set up on the nodes of this machine.",
             "Does not ask the targets, and shows no password.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast backup target list")
 final class BackupTargetList extends Verb {
 

@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
             "Make a new, empty repository for a guest whose backups are lost.",
             "Check first that the target's disk is mounted. A repository that is there is left as it is.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast backup target renew vault shop-db")
 final class BackupTargetRenew extends Verb {
 

@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
             "The file holds secrets, so it is not on the log: run the command on each machine. No node needs a restart.",
             "infra/examples/backup/vault.yaml explains the fields.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast backup target set vault.yaml")
 final class BackupTargetSet extends Verb {
 

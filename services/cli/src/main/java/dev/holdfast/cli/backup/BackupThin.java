@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
             "It asks the cluster which backups exist, or reads --known. Without either it removes nothing. "
                     + "The exit code is 1 if a guest was refused or failed.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast backup thin /srv/holdfast-backup --check",
             "  ./holdfast backup thin /srv/holdfast-backup --target vault.yaml --known backups.json",

@@ -21,7 +21,6 @@ import picocli.CommandLine.Command;
                     + "and ends within 15 s, even if nodes do not answer. It checks a node's disk only if the node's folder is "
                     + "on this machine.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast doctor           run all checks",
             "  ./holdfast doctor -o json   print the results as JSON",

@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
                     + "pull. The cluster refuses the drill unless it is healthy, and records every step in its log. Receipts "
                     + "are saved as HTML and JSON in receipts/ in the cluster's folder.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast drill                        move every guest that allows it, and move it back",
             "  ./holdfast drill shop-db --check        only check whether a drill is allowed now",

@@ -28,7 +28,6 @@ import picocli.CommandLine.Command;
             "The lease of profile quick follows from the longest gap. It can be shorter than 6 s after 5 rehearsed losses: "
                     + "see 'settings rehearse'. Other losses can only make it longer.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast settings gap")
 public final class GapCommand extends Verb {
 

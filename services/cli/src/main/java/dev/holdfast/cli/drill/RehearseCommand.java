@@ -30,7 +30,6 @@ import picocli.CommandLine.Option;
             "If all nodes run on one machine, the command cuts the node's links, kills it and starts it again. On separate "
                     + "machines it tells you when to pull the plug.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast settings rehearse --yes            one loss",
             "  ./holdfast settings rehearse --runs 5 --yes   enough for a measurement",

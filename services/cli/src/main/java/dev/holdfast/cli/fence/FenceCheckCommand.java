@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 if a node cannot read a level, or a level was seen to be wrong. A level that only lacks its test is no failure.",
             "Warns if a node came back from a silence of over half of patience.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence check",
             "  ./holdfast fence check a",

@@ -24,7 +24,6 @@ import picocli.CommandLine.Command;
             "Shows what the log knows: the last reading with its age, and whether a level is tested and used.",
             "'fence check' reads them now.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence list",
             "  ./holdfast fence list -o json   with options and outlets",

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
             "Another node cuts it by a tested level. The node stays off until 'fence on'.",
             "Refused while guests may run there. To turn power fencing itself off, use 'fence unset'.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence off a --why 'it hangs'",
             "  ./holdfast fence off a --with-guests",

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
             "Switch the power of a node on.",
             "After a cut, this waits until no fence agent can switch the node off any more.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence on a",
         })

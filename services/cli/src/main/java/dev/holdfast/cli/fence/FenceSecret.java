@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
                     + "of each node on this machine.",
             "Secrets are not on the log: run the command on each machine. No node needs a restart.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence secret bmc",
         })

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
             "Nothing is switched. A new or changed level is used only once it is tested.",
             "infra/examples/fencing/fencing.yaml explains the fields.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence set fencing.yaml --why 'power fencing'",
             "  ./holdfast fence set fencing.yaml --check   only check it",

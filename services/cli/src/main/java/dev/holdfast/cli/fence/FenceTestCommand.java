@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
             "Moves the guests away, cuts the power, sees the node fall silent, switches it on and waits until it joins.",
             "A level is used only once it is tested. Every voter must be live.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence test a",
             "  ./holdfast fence test a --level pdu",

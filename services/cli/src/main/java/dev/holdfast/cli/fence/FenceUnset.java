@@ -13,7 +13,6 @@ import picocli.CommandLine.Mixin;
             "Turn power fencing off.",
             "Nodes are then fenced by their silence only. No node is switched, and the secrets stay.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast fence unset --why 'the PDU is being replaced'",
         })

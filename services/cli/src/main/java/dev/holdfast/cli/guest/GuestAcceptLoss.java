@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
             "Accept data loss so that a waiting guest can start from its newest replica.",
             "'status' shows how much data would be lost.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest accept-loss shop-db")
 final class GuestAcceptLoss extends GuestChange {
 

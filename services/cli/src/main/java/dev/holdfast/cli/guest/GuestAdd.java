@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
             "The guest starts unless the file says otherwise. If a guest of that name was removed earlier, the new guest continues with "
                     + "its newest data. Use --fresh to start with an empty volume.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest add infra/examples/guest.yaml --check    only check the file",
             "  ./holdfast guest add infra/examples/guest.yaml --why 'ticket 4711'",

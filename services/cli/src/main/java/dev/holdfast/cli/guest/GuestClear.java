@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "clear",
         description = "Clear a guest's error, or its restarts, after you have fixed the cause.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest clear shop-db")
 final class GuestClear extends GuestChange {
 

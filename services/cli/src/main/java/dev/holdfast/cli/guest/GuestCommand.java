@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "guest",
         description = "Add, change, move and remove guests.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest add db.yaml",
             "  ./holdfast guest switchover shop-db --to b",

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "console",
         description = "Open the serial console or the screen of a virtual machine.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest console shop         serial console; ctrl-] closes it",
             "  ./holdfast guest console shop --vnc   screen, for a VNC viewer; ctrl-c closes it",

@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "disable",
         description = "Stop a guest and clear its error, pending move or wait.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest disable shop-db")
 final class GuestDisable extends GuestChange {
 

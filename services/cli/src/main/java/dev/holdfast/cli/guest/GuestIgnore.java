@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
             "Stop managing a guest and leave it as it is.",
             "The cluster does not start, stop, move or recover it until you run 'guest start', 'guest stop' or 'guest disable'.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest ignore shop-db --why 'manual repair'")
 final class GuestIgnore extends GuestChange {
 

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
             "Copies the data to one node on this host and writes the guest's file. Stop the source first. It is never changed. "
                     + "See docs/import.md.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest import shop.ova --check                           only show what would be imported",
             "  ./holdfast guest import shop.ova --add                             from VMware or VirtualBox",

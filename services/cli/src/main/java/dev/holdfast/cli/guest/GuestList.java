@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description = "List the guests and their state.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest list",
             "  ./holdfast guest list -o json",

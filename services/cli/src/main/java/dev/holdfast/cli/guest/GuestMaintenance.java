@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
             "Work on a guest without its probe restarting it.",
             "The probe only reports until the time is over. The loss of the guest's node is still failed over.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest maintenance on shop --for 2h --why 'system update'",
             "  ./holdfast guest maintenance off shop",

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "Stop a guest and remove it from the cluster.",
             "Its volumes stay on the nodes, unless you add --delete-data.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest remove shop-db",
             "  ./holdfast guest remove shop-db --delete-data",

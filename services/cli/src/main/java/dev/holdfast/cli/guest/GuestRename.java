@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
             "Give a guest another name.",
             "It keeps its data, addresses, history and backups. A running guest is stopped and started again, after a question.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest rename shop-db orders-db --yes")
 final class GuestRename extends Verb {
 

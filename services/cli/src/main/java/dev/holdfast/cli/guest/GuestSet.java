@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
             "Change fields of a guest's specification.",
             "An empty value restores the default.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast guest set shop-db replication.interval=5s maxDataLoss=10s",
             "  ./holdfast guest set shop-db nodes.preferred=[a,b] environment.TZ=",

@@ -2,7 +2,6 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.spec.GuestSpecText;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Parameters;
             "Print the current specification of a guest.",
             "'guest add' accepts the output as a file. Passwords are masked.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest show shop-db")
 final class GuestShow extends Verb {
 

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "start",
         description = "Start a guest and keep it running.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest start shop-db")
 final class GuestStart extends GuestChange {
 

@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
             "Stop a guest.",
             "Its specification and its replicas are kept.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest stop shop-db")
 final class GuestStop extends GuestChange {
 

@@ -12,7 +12,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "switchover",
         description = "Move a running guest to another node without data loss.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast guest switchover shop-db --to b")
 final class GuestSwitchover extends GuestChange {
 

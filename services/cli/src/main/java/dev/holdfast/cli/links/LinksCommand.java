@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
         name = "links",
         hidden = true,
         description = "Cut, delay and heal the links between nodes, for tests.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast links cut a b",
             "  ./holdfast links heal",

@@ -8,7 +8,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cut",
         description = "Drop all traffic from one node to another, without closing connections.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast links cut a b")
 final class LinksCut extends LinksVerb {
 

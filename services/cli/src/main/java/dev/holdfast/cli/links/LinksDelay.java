@@ -10,7 +10,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delay",
         description = "Delay all traffic from one node to another.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast links delay a b 20ms")
 final class LinksDelay extends LinksVerb {
 

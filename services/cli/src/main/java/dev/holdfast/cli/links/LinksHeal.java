@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "heal",
         description = "Restore the links between nodes.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast links heal       all links",
             "  ./holdfast links heal a b   only from a to b",

@@ -8,7 +8,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "silence",
         description = "Cut a node off from all others, in both directions.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast links silence a")
 final class LinksSilence extends LinksVerb {
 

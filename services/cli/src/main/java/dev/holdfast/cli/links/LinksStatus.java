@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description = "Show the state of every link in both directions.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast links status")
 final class LinksStatus extends LinksVerb {
 

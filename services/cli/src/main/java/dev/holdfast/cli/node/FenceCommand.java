@@ -16,7 +16,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "fence",
         description = "Set up and test power fencing, switch a node, or confirm that it is off.",
-        footerHeading = "%nExamples:%n",
         footer = {"  ./holdfast fence set fencing.yaml", "  ./holdfast fence test a", "  ./holdfast fence confirm a"},
         subcommands = {
             FenceSet.class,

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
             "The node counts as fenced at once. Use this only if you have seen that it has no power. "
                     + "A node that is still on may write to data that its guests use.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast fence confirm a --why 'power cable pulled'")
 final class FenceConfirm extends Verb {
 

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
             "It holds replicas, runs guests and is fenced like any other node. It stores no part of the log, does not count for the "
                     + "quorum, and is no witness when another node is fenced. The voters are fixed when the cluster is created.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node add d                        single-host cluster; then './holdfast node start d'",
             "  ./holdfast node add d --address 10.77.0.14   creates a folder to move to that machine",

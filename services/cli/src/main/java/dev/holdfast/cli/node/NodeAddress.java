@@ -31,7 +31,6 @@ import picocli.CommandLine.Parameters;
             "First add the new address to its machine. Keep the old one until all nodes have moved. "
                     + "The node's guests move away, and it restarts on the new address. The command returns when the node is in sync.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node address b 10.1.0.12",
             "  ./holdfast node address b 10.1.0.12 --local   change only the files on this machine",

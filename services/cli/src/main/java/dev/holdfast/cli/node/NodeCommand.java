@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "node",
         description = "List, start, stop, add, remove and replace nodes.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node list",
             "  ./holdfast node maintenance on a",

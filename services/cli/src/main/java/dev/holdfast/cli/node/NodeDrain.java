@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
             "Waits until no guest needs the node. Does not stop the node: you or systemd do that. "
                     + "The node accepts no guests until it restarts. 'node stop' drains and stops a node in one step.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node drain a")
 final class NodeDrain extends Verb {
 

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "kill",
         description = "Simulate a power failure: kill all processes of a node, including its guests.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node kill a")
 final class NodeKill extends Verb {
 

@@ -17,7 +17,6 @@ import picocli.CommandLine.Command;
             "List the nodes on this host and their processes.",
             "Works without a quorum. 'status' shows the state of the nodes in the cluster.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node list")
 final class NodeList extends Verb {
 

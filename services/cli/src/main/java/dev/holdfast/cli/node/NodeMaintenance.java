@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
             "Turn maintenance mode of a node on or off.",
             "In maintenance mode all guests move off the node. It accepts no guests, even after a restart, until you turn the mode off.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node maintenance on a",
             "  ./holdfast node maintenance off a",

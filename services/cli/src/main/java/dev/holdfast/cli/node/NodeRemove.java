@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
             "The node must be stopped or fenced. It must not hold the only replica or the newest data of any guest.",
             "The cluster no longer uses its replicas. Its folder is moved aside. Its name cannot be used again.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node remove d")
 final class NodeRemove extends Verb {
 

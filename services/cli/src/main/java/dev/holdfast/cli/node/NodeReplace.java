@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
                     + "that has data.",
             "Do not start the old machine again. You can still copy data from its disk by hand.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node replace b")
 final class NodeReplace extends Verb {
 

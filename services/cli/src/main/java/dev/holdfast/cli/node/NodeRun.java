@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
                     + "quorum. All parts must see each other's processes and share the node's folder, its address and the folder for "
                     + "temporary files.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node run /var/lib/holdfast/a",
             "  ./holdfast node run /var/lib/holdfast/a --service guard",

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
                     + "An existing key is kept.",
             "Run this on the node's machine. It changes nothing outside the node's folder.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node ssh-key /var/lib/holdfast/a")
 final class NodeSshKey extends Verb {
 

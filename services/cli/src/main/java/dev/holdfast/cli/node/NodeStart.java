@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "Start stopped nodes on this host.",
             "Each node keeps its data and rejoins the cluster by itself.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast node start a")
 final class NodeStart extends Verb {
 

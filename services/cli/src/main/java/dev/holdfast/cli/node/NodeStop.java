@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
             "To stop a node that has its own machine, run the command there and give the node's folder. "
                     + "Its service manager sees a clean exit.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast node stop a",
             "  ./holdfast node stop /var/lib/holdfast/a --policy freeze",

@@ -30,7 +30,6 @@ import picocli.CommandLine.Parameters;
                     + "It is in volumes/GUEST/aside/NAME on the old node, and you can read it without a cluster. "
                     + "Only 'replicas drop' or the guest's replication.keepDivergent deletes it.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast replicas",
             "  ./holdfast replicas shop-db --divergent",

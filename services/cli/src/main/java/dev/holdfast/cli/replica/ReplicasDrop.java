@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
             "Delete a divergent branch permanently.",
             "The branch may be the only copy of its data, so check it first. You cannot undo this.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast replicas drop shop-db a NAME")
 final class ReplicasDrop extends Verb {
 

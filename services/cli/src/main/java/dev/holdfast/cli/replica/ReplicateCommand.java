@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "replicate",
         description = "Replicate a guest now, or pause and resume its replication.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast replicate now shop-db",
         subcommands = {
             ReplicateNow.class,

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
             "Take a snapshot of a running guest and send it to its targets.",
             "Exits with 0 if every target has the snapshot. A failed transfer is retried; 'replicas' shows when.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast replicate now shop-db")
 final class ReplicateNow extends Verb {
 

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
             "The pause also lasts through a failover. The longer it lasts, the more data a failover loses; 'status' warns about this. "
                     + "'replicate now' and the last transfer of a switchover still work.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast replicate pause shop-db --why 'bulk load'")
 final class ReplicatePause extends GuestChange {
 

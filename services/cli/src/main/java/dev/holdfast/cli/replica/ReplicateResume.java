@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
             "Resume the replication of a guest.",
             "Replicates the guest at once, then at its normal interval.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast replicate resume shop-db")
 final class ReplicateResume extends GuestChange {
 

@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "schemas",
         description = "List the record schemas, or activate those of a new release.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast schemas list",
             "  ./holdfast schemas register",

@@ -23,7 +23,6 @@ import picocli.CommandLine.Command;
                     + "this command does not contact the registry.",
             "Nodes write with the newest schema in force for each subject. 'schemas register' puts the schemas of a new release in force.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast schemas list")
 final class SchemasList extends Verb {
 

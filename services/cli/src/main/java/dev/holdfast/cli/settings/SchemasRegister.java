@@ -39,7 +39,6 @@ import picocli.CommandLine.Option;
             "If the cluster has a registry, the schemas are registered there first and the log records their ids. "
                     + "Nodes never contact the registry.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast schemas register",
             "  ./holdfast schemas register --without c   node c is off",

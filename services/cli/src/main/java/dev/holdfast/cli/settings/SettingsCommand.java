@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "settings",
         description = "Show and change the cluster's settings.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast settings show",
             "  ./holdfast settings set --profile careful",

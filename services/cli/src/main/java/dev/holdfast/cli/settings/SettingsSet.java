@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
             "Unsafe values are refused, with the calculation. A change is also refused while a node still runs the previous version.",
             "The lease of profile quick follows from rehearsed losses on this cluster. See 'settings rehearse'.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast settings set --profile careful --why 'slow disks until Friday'",
             "  ./holdfast settings set lease=12s wd=5s --check   only show what would change",

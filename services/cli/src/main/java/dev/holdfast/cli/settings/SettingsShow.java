@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
             "  patience              with power fencing, the silence after which a suspect node loses its power; see 'fence list'",
             "  runs                  the timing that a node uses; fencing uses the longest it reported since it joined",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast settings show")
 final class SettingsShow extends Verb {
 

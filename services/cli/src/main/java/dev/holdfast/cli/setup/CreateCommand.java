@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
             "Create a cluster of this machine and others, with access control.",
             "Prints a 'join' line for the other machines, checks each of them, and starts all nodes under systemd.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast create clinic --dataset tank/holdfast")
 public final class CreateCommand extends SetupVerb implements TopCommand {
 

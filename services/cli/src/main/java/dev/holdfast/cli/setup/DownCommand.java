@@ -18,7 +18,6 @@ import picocli.CommandLine.Option;
             "Stop all nodes of a single-host cluster cleanly.",
             "The data is kept. 'up' starts the nodes again.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast down")
 public final class DownCommand extends Verb implements TopCommand {
 

@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
             "Create the folders for a new cluster of separate machines.",
             "Writes one folder per node, which you move to its machine, and a cluster.yaml for operators. Never overwrites a file.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast init --data fresh --address a=10.77.0.11 --address b=10.77.0.12 --address c=10.77.0.13",
         })

@@ -23,7 +23,6 @@ import picocli.CommandLine.Command;
             "Print a 'join' line for one more machine, and wait for it.",
             "The machine becomes a non-voting node. With 'join --replace NODE' it replaces a lost machine.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast invite")
 public final class InviteCommand extends SetupVerb implements TopCommand {
 

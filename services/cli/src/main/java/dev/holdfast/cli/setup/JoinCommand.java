@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
             "Join this machine to a cluster.",
             "Use the line that 'create', 'invite' or 'security enable' printed on another machine.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast join 10.0.0.1 CODE",
             "  ./holdfast join 10.0.0.1 CODE --replace b      replace the lost machine of node b",

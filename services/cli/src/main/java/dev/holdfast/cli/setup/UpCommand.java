@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
             "Nodes on separate machines ('./holdfast init') must be started there. This command then waits for them and creates the "
                     + "topics and first settings of a new cluster. For that it needs only cluster.yaml in the folder.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast up                          three nodes a, b, c in ./holdfast-data",
             "  ./holdfast up --profile fast           fence a silent node after 11 s instead of 17 s",

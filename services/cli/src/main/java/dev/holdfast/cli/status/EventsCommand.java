@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "events",
         description = "Show requests and decisions, oldest first.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast events --follow             watch new events",
             "  ./holdfast events --guest shop-db --since 10m",

@@ -52,7 +52,6 @@ import picocli.CommandLine.Option;
             "Ages come from the log. Only those of backups use this machine's clock.",
             "For monitoring, use --short. It exits with 0 if all is well, 1 if there is a problem, and 3 if the cluster does not answer.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast status",
             "  ./holdfast status --short    one sentence, for monitoring",

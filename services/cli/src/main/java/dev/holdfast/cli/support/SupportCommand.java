@@ -38,7 +38,6 @@ import picocli.CommandLine.Parameters;
             "It also works when the cluster is down: contents.txt in the file says what is missing and why.",
             "It reads the logs on this machine only. Run it on each machine."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast support                            write holdfast-support-HOST-TIME.zip here",
             "  ./holdfast support night.zip --since 12h      include the journal of the last 12 hours",

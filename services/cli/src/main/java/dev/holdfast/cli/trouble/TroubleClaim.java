@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
             "A claim blocks no command. It ends when its subject has been well for the settling time of alerts "
                     + "(default: 10 minutes), or after 24 hours.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast trouble claim a --why 'on my way to the rack'")
 final class TroubleClaim extends TroubleChange {
 

@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "trouble",
         description = "Show who works on a trouble, or tell the others that you do.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast trouble claim a --why 'on my way to the rack'",
         subcommands = {
             TroubleList.class,

@@ -18,7 +18,6 @@ import picocli.CommandLine.Command;
             "List the claims, and the troubles that alerts have opened.",
             "Troubles are opened only while alerts are on. 'status' shows all that is not well.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast trouble list")
 final class TroubleList extends Verb {
 

@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "release",
         description = "End your claim of a node, a guest or the cluster.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast trouble release a")
 final class TroubleRelease extends TroubleChange {
 

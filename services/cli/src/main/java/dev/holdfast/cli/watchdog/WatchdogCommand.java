@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "watchdog",
         description = "Test the watchdog device of a node.",
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast watchdog test a",
         subcommands = {WatchdogTestCommand.class})
 public final class WatchdogCommand extends Group implements TopCommand {}

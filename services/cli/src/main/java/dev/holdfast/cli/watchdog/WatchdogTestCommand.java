@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
             "The guests move to other nodes first. Then the machine is reset without a shutdown. When it is back, it takes guests "
                     + "again. Run this on another machine. The test goes on if you interrupt the command, and 'doctor' shows the result.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast watchdog test a")
 final class WatchdogTestCommand extends Verb {
 

@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
             "Serve the web console.",
             "It prints its address and runs until you end it. For the screen of a guest, see 'guest console'."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast console",
             "  ./holdfast console --listen 0.0.0.0:8443 --self-signed",
