@@ -1,5 +1,6 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Root;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.view.ExitCode;
@@ -9,6 +10,7 @@ import dev.holdfast.view.output.Reason;
 import dev.holdfast.view.output.Wording;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -138,7 +140,8 @@ public final class Holdfast implements Runnable, Root {
     private static CommandLine configured(CommandLine line) {
         line.setCommandName(Wording.here(line.getCommandName()));
         spaceOut(line.getCommandSpec());
-        return line.setCaseInsensitiveEnumValuesAllowed(true)
+        return line.registerConverter(Duration.class, new DurationOption())
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setAbbreviatedOptionsAllowed(false)
                 .setUsageHelpLongOptionsMaxWidth(30)
                 .setParameterExceptionHandler(Holdfast::wrongUsage)

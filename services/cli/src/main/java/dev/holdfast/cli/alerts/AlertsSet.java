@@ -1,6 +1,5 @@
 package dev.holdfast.cli.alerts;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.operations.alerts.AlertRequests;
 import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.operations.request.Operator;
@@ -30,7 +29,6 @@ final class AlertsSet extends AlertsVerb {
     @Option(
             names = "--settle",
             paramLabel = "DURATION",
-            converter = DurationOption.class,
             description = "How long a trouble must be gone before it is over. Default: as before, at first 10m")
     private Duration settle;
 

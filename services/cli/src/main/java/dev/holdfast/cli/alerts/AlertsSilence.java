@@ -1,6 +1,5 @@
 package dev.holdfast.cli.alerts;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.core.message.OperatorCommand;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Parameters;
         footer = "  ./holdfast alerts silence 2h --why 'new switch'")
 final class AlertsSilence extends AlertsVerb {
 
-    @Parameters(paramLabel = "DURATION", converter = DurationOption.class, description = "How long, at most 168h.")
+    @Parameters(paramLabel = "DURATION", description = "How long, at most 168h.")
     private Duration duration;
 
     @Override

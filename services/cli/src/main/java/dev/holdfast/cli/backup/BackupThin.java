@@ -2,7 +2,6 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.thin.Thinned;
 import dev.holdfast.backup.thin.Thinned.Outcome;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.backup.TargetFolder;
 import dev.holdfast.view.ExitCode;
@@ -68,7 +67,6 @@ final class BackupThin extends Verb {
             names = "--wait",
             paramLabel = "DURATION",
             defaultValue = "31m",
-            converter = DurationOption.class,
             description =
                     "How long to wait for locks. That of a killed backup expires after 30m. Default: ${DEFAULT-VALUE}")
     private Duration patience;

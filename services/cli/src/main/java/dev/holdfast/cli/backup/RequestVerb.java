@@ -1,7 +1,6 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.backup.FollowedRequest;
@@ -23,7 +22,6 @@ abstract class RequestVerb extends Verb {
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
-            converter = DurationOption.class,
             description = "How long to wait for the result; the work goes on after that. Default: no limit")
     private Duration limit;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.drill;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
@@ -66,7 +65,6 @@ public final class DrillCommand extends Verb implements TopCommand {
     @Option(
             names = "--max-rpo",
             paramLabel = "DURATION",
-            converter = DurationOption.class,
             description = "Refuse the drill if an affected guest's newest replica is older than this. Default: twice "
                     + "the guest's replication interval, at least 10s")
     private Duration maxLoss;
@@ -74,7 +72,6 @@ public final class DrillCommand extends Verb implements TopCommand {
     @Option(
             names = "--within",
             paramLabel = "DURATION",
-            converter = DurationOption.class,
             description = "How long a guest may take to answer again. Default: 1m; with --pull 1m after its node can be fenced")
     private Duration within;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
@@ -29,7 +28,6 @@ public final class FenceOn extends Verb {
             names = "--wait",
             paramLabel = "DURATION",
             defaultValue = "10m",
-            converter = DurationOption.class,
             description = "How long to wait for the result. The cluster goes on after that. Default: ${DEFAULT-VALUE}")
     private Duration wait;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.fence;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.fence.FollowedPower;
@@ -36,7 +35,6 @@ public final class FenceTestCommand extends Verb {
             names = "--wait",
             paramLabel = "DURATION",
             defaultValue = "30m",
-            converter = DurationOption.class,
             description = "How long to wait for the result. The cluster goes on after that. Default: ${DEFAULT-VALUE}")
     private Duration wait;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
@@ -42,7 +41,6 @@ final class GuestMaintenance extends Verb {
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            converter = DurationOption.class,
             description = "When maintenance ends by itself, 7 days at most. Default: 1h")
     private Duration duration;
 

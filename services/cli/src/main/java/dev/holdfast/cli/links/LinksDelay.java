@@ -1,6 +1,5 @@
 package dev.holdfast.cli.links;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cluster.links.LinksClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,7 +18,7 @@ final class LinksDelay extends LinksVerb {
     @Parameters(paramLabel = "TO", description = "The receiving node.")
     private String to;
 
-    @Parameters(paramLabel = "DELAY", converter = DurationOption.class, description = "For example 20ms. 0ms removes the delay.")
+    @Parameters(paramLabel = "DELAY", description = "For example 20ms. 0ms removes the delay.")
     private Duration delay;
 
     @Override

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
@@ -50,7 +49,6 @@ final class NodeAddress extends Verb {
             names = "--wait",
             paramLabel = "DURATION",
             defaultValue = "5m",
-            converter = DurationOption.class,
             description = "How long to wait for each step: guests moved, node in sync. Default: ${DEFAULT-VALUE}")
     private Duration wait;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ConfigFile;
@@ -55,7 +54,6 @@ final class NodeDrain extends Verb {
             names = "--drain-timeout",
             paramLabel = "DURATION",
             defaultValue = "2m",
-            converter = DurationOption.class,
             description = "How long its guests may take to move, in addition to their stopGrace. Default: ${DEFAULT-VALUE}")
     private Duration drainTimeout;
 

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.LocalAccess;
@@ -34,7 +33,6 @@ final class NodeStart extends Verb {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "2m",
-            converter = DurationOption.class,
             description = "How long to wait until they have joined. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 

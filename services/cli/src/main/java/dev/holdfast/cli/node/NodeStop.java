@@ -1,7 +1,6 @@
 package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
@@ -67,7 +66,6 @@ final class NodeStop extends Verb {
             names = "--drain-timeout",
             paramLabel = "DURATION",
             defaultValue = "2m",
-            converter = DurationOption.class,
             description = "How long its guests may take to move, in addition to their stopGrace. Default: ${DEFAULT-VALUE}")
     private Duration drainTimeout;
 
@@ -75,7 +73,6 @@ final class NodeStop extends Verb {
             names = "--stop-timeout",
             paramLabel = "DURATION",
             defaultValue = "5m",
-            converter = DurationOption.class,
             description = "How long its processes may take to end. Default: ${DEFAULT-VALUE}")
     private Duration stopTimeout;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.replica;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.operations.replica.RequestedCopy;
@@ -41,7 +40,6 @@ final class ReplicateNow extends Verb {
             names = "--wait",
             paramLabel = "DURATION",
             defaultValue = "60s",
-            converter = DurationOption.class,
             description = "How long to wait for the transfers. Default: ${DEFAULT-VALUE}")
     private Duration limit;
 

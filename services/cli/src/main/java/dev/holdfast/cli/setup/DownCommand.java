@@ -1,6 +1,5 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.local.LocalCluster;
@@ -25,7 +24,6 @@ public final class DownCommand extends Verb implements TopCommand {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "5m",
-            converter = DurationOption.class,
             description = "How long to wait for the nodes to stop. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 

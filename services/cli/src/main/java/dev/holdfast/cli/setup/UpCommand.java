@@ -1,6 +1,5 @@
 package dev.holdfast.cli.setup;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Heap;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
@@ -82,7 +81,6 @@ public final class UpCommand extends Verb implements TopCommand {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "3m",
-            converter = DurationOption.class,
             description = "How long to wait until all nodes have joined. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.support;
 
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
@@ -77,7 +76,6 @@ public final class SupportCommand extends Verb implements TopCommand {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "2m",
-            converter = DurationOption.class,
             description = "How long to wait for the cluster, for all parts together. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 

@@ -31,7 +31,6 @@ public final class Change {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            converter = DurationOption.class,
             description = "How long to wait for the answer. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 

@@ -28,7 +28,6 @@ public abstract class SetupVerb extends Verb {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "5m",
-            converter = DurationOption.class,
             description = "How long to wait for the nodes to start. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
 

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.watchdog;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.DurationOption;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand.TestWatchdog;
@@ -34,7 +33,6 @@ final class WatchdogTestCommand extends Verb {
             names = "--within",
             paramLabel = "DURATION",
             defaultValue = "50m",
-            converter = DurationOption.class,
             description = "How long to wait for the result. Default: ${DEFAULT-VALUE}")
     private Duration within;
 
