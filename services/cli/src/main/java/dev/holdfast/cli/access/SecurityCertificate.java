@@ -4,7 +4,6 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.operations.security.ClusterCertificates;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -39,10 +38,9 @@ final class SecurityCertificate extends Verb {
     public Integer call() {
         new ClusterCertificates(config(), data()).issue(user, file, days);
         ClusterSecrets secrets = new ClusterFolder(data()).secrets();
-        screen().result(
+        return done(
                 "Key and certificate of " + user + " are in " + file + ". The authority to trust is in " + secrets.authority(),
                 Fields.of("user", user).and("file", file.toString()).and("authority", secrets.authority().toString())
                         .and("days", days));
-        return ExitCode.OK;
     }
 }

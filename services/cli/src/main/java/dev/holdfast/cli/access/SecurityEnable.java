@@ -16,7 +16,6 @@ import dev.holdfast.setup.join.Lobby;
 import dev.holdfast.setup.join.LocalMachine;
 import dev.holdfast.setup.join.Startup;
 import dev.holdfast.setup.local.LocalCluster;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
@@ -55,8 +54,7 @@ final class SecurityEnable extends SetupVerb {
             }
             return "Cluster " + config.name() + " has access control. Next: './holdfast security user add' lets people in by name.";
         });
-        screen().result(text, Fields.of("name", config.name()).and("secure", true).and("wasOpen", wasOpen));
-        return ExitCode.OK;
+        return done(text, Fields.of("name", config.name()).and("secure", true).and("wasOpen", wasOpen));
     }
 
     private void close(ClusterConfig config, ClusterFolder folder, Lobby lobby) {

@@ -6,7 +6,6 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.operations.security.People;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
@@ -36,7 +35,6 @@ final class SecurityPassword extends Verb {
             new People(new AccessLog(access, folder, config, screen()::progress)).newPassword(name);
         }
         Path file = folder.secrets().passwordOf(name);
-        screen().result(name + " has a new password, in " + file, Fields.of("user", name).and("file", file.toString()));
-        return ExitCode.OK;
+        return done(name + " has a new password, in " + file, Fields.of("user", name).and("file", file.toString()));
     }
 }

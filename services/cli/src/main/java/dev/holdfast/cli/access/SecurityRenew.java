@@ -2,7 +2,6 @@ package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.security.ClusterCertificates;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -36,11 +35,10 @@ final class SecurityRenew extends Verb {
     @Override
     public Integer call() {
         ClusterCertificates.Renewal renewal = new ClusterCertificates(config(), data()).renew(nodes, days);
-        screen().result(
+        return done(
                 "New certificates for " + String.join(", ", renewal.nodes()) + (nodes.isEmpty() ? " and the administrator" : "") + "."
                         + (renewal.isInPlace() ? "" : "\nNext: copy them to the machines: " + String.join(", ", renewal.folders())),
                 Fields.of("nodes", renewal.nodes()).and("administrator", nodes.isEmpty()).and("folders", renewal.folders())
                         .and("days", days));
-        return ExitCode.OK;
     }
 }

@@ -3,7 +3,6 @@ package dev.holdfast.cli.alerts;
 import dev.holdfast.operations.alerts.AlertRequests;
 import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.operations.request.Operator;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,14 +37,13 @@ final class AlertsSet extends AlertsVerb {
         screen().progress(installation.text());
         return operate(change, context -> {
             Operator.Answer answer = new AlertRequests(context).enable(settle).orRefused();
-            screen().result(
-                            "Alerts are on. Check them with: ./holdfast alerts test",
-                            Fields.of("id", answer.id())
-                                    .and("accepted", true)
-                                    .and("answer", answer.text())
-                                    .and("installed", installation.here())
-                                    .and("elsewhere", installation.elsewhere()));
-            return ExitCode.OK;
+            return done(
+                    "Alerts are on. Check them with: ./holdfast alerts test",
+                    Fields.of("id", answer.id())
+                            .and("accepted", true)
+                            .and("answer", answer.text())
+                            .and("installed", installation.here())
+                            .and("elsewhere", installation.elsewhere()));
         });
     }
 }

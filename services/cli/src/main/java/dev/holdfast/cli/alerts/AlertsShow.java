@@ -2,7 +2,6 @@ package dev.holdfast.cli.alerts;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.alerts.AlertRequests;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.overview.AlertsText;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.PresentState;
@@ -20,8 +19,7 @@ final class AlertsShow extends Verb {
         try (ClusterAccess access = access()) {
             PresentState present = AlertRequests.present(access);
             AlertsText alerts = new AlertsText(present.state().attention(), present.publishedAt());
-            screen().result(alerts.text(), alerts.fields());
-            return ExitCode.OK;
+            return done(alerts.text(), alerts.fields());
         }
     }
 }

@@ -5,7 +5,6 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.audit.JournalAudit;
 import dev.holdfast.operations.audit.Keys;
 import dev.holdfast.operations.audit.SignatureFile;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
@@ -45,13 +44,12 @@ final class AuditSign extends Verb {
         try (JournalSource source = journal.open(this)) {
             Signature signature = new JournalAudit(source, progress()).sign(by);
             SignatureFile.append(out, signature);
-            screen().result(
+            return done(
                     "signed entry " + signature.entry() + " of " + signature.cluster() + ", into " + out,
                     Fields.of("cluster", signature.cluster())
                             .and("entry", signature.entry())
                             .and("hash", signature.hash())
                             .and("file", out.toString()));
-            return ExitCode.OK;
         }
     }
 }

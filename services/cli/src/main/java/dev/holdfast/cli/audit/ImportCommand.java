@@ -3,7 +3,6 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.audit.JournalAudit;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -27,7 +26,7 @@ public final class ImportCommand extends Verb implements TopCommand {
     @Override
     public Integer call() {
         JournalAudit.Imported kept = JournalAudit.importFile(file, data(), progress());
-        screen().result(
+        return done(
                 kept.entries() + " entries of " + kept.cluster() + " are sound and kept in " + kept.file()
                         + "; './holdfast timeline --file " + kept.file() + "' shows what happened",
                 Fields.of("file", kept.file().toString())
@@ -35,6 +34,5 @@ public final class ImportCommand extends Verb implements TopCommand {
                         .and("entries", kept.entries())
                         .and("first", kept.first())
                         .and("last", kept.last()));
-        return ExitCode.OK;
     }
 }

@@ -3,7 +3,6 @@ package dev.holdfast.cli.backup;
 import dev.holdfast.backup.thin.Space;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.backup.TargetFolder;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
@@ -31,12 +30,11 @@ final class BackupSpace extends Verb {
         Path served = TargetFolder.served(folder);
         try {
             Space space = Space.note(served, Instant.now());
-            screen().result(
-                            Size.of(space.free()) + " of " + Size.of(space.total()) + " are free in " + folder + ".",
-                            Fields.of("free", space.free())
-                                    .and("total", space.total())
-                                    .and("at", space.at()));
-            return ExitCode.OK;
+            return done(
+                    Size.of(space.free()) + " of " + Size.of(space.total()) + " are free in " + folder + ".",
+                    Fields.of("free", space.free())
+                            .and("total", space.total())
+                            .and("at", space.at()));
         } catch (IOException failed) {
             throw TargetFolder.failure(failed);
         }

@@ -3,7 +3,6 @@ package dev.holdfast.cli.backup;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.backup.BackupTargetAccess;
 import dev.holdfast.operations.backup.BackupTargetSetup;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -28,13 +27,12 @@ final class BackupTargetRenew extends Verb {
     public Integer call() {
         try (BackupTargetAccess access = BackupTargetAccess.installed(data(), name)) {
             new BackupTargetSetup(progress()).renew(access, guest);
-            screen().result(
-                            "Target " + access.target() + " has a new repository for " + guest
-                                    + ". Make its first backup: ./holdfast backup now " + guest,
-                            Fields.of("name", access.target().name())
-                                    .and("guest", guest)
-                                    .and("created", true));
-            return ExitCode.OK;
+            return done(
+                    "Target " + access.target() + " has a new repository for " + guest
+                            + ". Make its first backup: ./holdfast backup now " + guest,
+                    Fields.of("name", access.target().name())
+                            .and("guest", guest)
+                            .and("created", true));
         }
     }
 }

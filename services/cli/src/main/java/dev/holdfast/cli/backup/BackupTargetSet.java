@@ -5,7 +5,6 @@ import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.backup.BackupTargetNodes;
 import dev.holdfast.operations.backup.BackupTargetSetup;
-import dev.holdfast.view.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -44,14 +43,13 @@ final class BackupTargetSet extends Verb {
         Target target = BackupTargetSetup.read(file, name);
         BackupTargetSetup.Installed done =
                 new BackupTargetSetup(progress()).install(target, config(), nodesHere(), force);
-        screen().result(
-                        done.report().text(Instant.now()) + "\n" + installation(target, done.nodes(), done.elsewhere()),
-                        done.report()
-                                .fields()
-                                .and("created", done.created())
-                                .and("installed", done.nodes().names())
-                                .and("elsewhere", done.elsewhere()));
-        return ExitCode.OK;
+        return done(
+                done.report().text(Instant.now()) + "\n" + installation(target, done.nodes(), done.elsewhere()),
+                done.report()
+                        .fields()
+                        .and("created", done.created())
+                        .and("installed", done.nodes().names())
+                        .and("elsewhere", done.elsewhere()));
     }
 
     private static String installation(Target target, BackupTargetNodes nodes, List<String> elsewhere) {

@@ -5,7 +5,6 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.operations.alerts.SecretInstallation;
 import dev.holdfast.operations.fence.FenceSecretStore;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Reason;
@@ -45,13 +44,12 @@ public final class FenceSecret extends Verb {
         SecretInstallation stored = new FenceSecretStore(config(), nodesHere())
                 .store(name, () -> Terminal.isPresent() ? typed(System.console()) : piped(System.in));
         String rest = " Run the same command on " + String.join(", ", stored.elsewhere()) + ".";
-        screen().result(
-                        "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."
-                                + (stored.elsewhere().isEmpty() ? "" : rest),
-                        Fields.of("secret", name)
-                                .and("installed", stored.here())
-                                .and("elsewhere", stored.elsewhere()));
-        return ExitCode.OK;
+        return done(
+                "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."
+                        + (stored.elsewhere().isEmpty() ? "" : rest),
+                Fields.of("secret", name)
+                        .and("installed", stored.here())
+                        .and("elsewhere", stored.elsewhere()));
     }
 
     private String typed(Console console) {

@@ -7,7 +7,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.guest.GuestDeclaration;
 import dev.holdfast.operations.guest.SpecText;
 import dev.holdfast.spec.GuestSpecFile;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
@@ -52,9 +51,8 @@ final class GuestAdd extends Verb {
     public Integer call() {
         GuestSpec spec = SpecText.accepted(GuestSpecFile.read(file, replace && !check ? this::commandUntilNow : name -> List.of()));
         if (check) {
-            screen().result(file + ": valid, guest " + spec.name() + ".",
+            return done(file + ": valid, guest " + spec.name() + ".",
                     Fields.of("file", file.toString()).and("guest", spec.name()).and("valid", true));
-            return ExitCode.OK;
         }
         return operate(change, context -> {
             GuestDeclaration.Result result = new GuestDeclaration(context).add(spec, replace, fresh);

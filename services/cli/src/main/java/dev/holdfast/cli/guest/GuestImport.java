@@ -7,7 +7,6 @@ import dev.holdfast.operations.imports.ImportAsGuest;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.imports.Wishes;
 import dev.holdfast.operations.imports.format.ImageFormat;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import java.nio.file.Path;
@@ -93,8 +92,7 @@ final class GuestImport extends Verb {
         Draft draft = importing.draft();
         if (check) {
             Fields fields = report(draft, importing.likelyWarnings(data(), node));
-            screen().result("\n" + importing.guestFile(List.of()).stripTrailing(), fields);
-            return ExitCode.OK;
+            return done("\n" + importing.guestFile(List.of()).stripTrailing(), fields);
         }
         TargetNode target = TargetNode.find(data(), node);
         Path file = written == null ? Path.of(draft.guest() + ".yaml") : written;
@@ -102,15 +100,13 @@ final class GuestImport extends Verb {
                 .and("node", target.name()).and("file", file.toString()).and("added", add);
         if (add) {
             return operate(change, context -> {
-                screen().result(importing.add(context, target, file, anew), fields.and("next", "./holdfast replicas"));
-                return ExitCode.OK;
+                return done(importing.add(context, target, file, anew), fields.and("next", "./holdfast replicas"));
             });
         }
         importing.bring(target, file, anew);
         String next = "review " + file + ", then run the same command with --add";
-        screen().result("The data of %s is on node %s, ready for the first start.%nNext: %s."
+        return done("The data of %s is on node %s, ready for the first start.%nNext: %s."
                 .formatted(draft.guest(), target.name(), next), fields.and("next", next));
-        return ExitCode.OK;
     }
 
     private Fields report(Draft draft, List<String> warnings) {

@@ -3,7 +3,6 @@ package dev.holdfast.cli.node;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.node.NodeAddition;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +40,7 @@ final class NodeAdd extends Verb {
         NodeAddition addition = new NodeAddition(config(), node, address);
         return operate(change, context -> {
             NodeAddition.Result result = addition.run(context);
-            screen().result(
+            return done(
                     "Next: " + result.next(),
                     Fields.of("node", node)
                             .and("id", result.node().id())
@@ -50,7 +49,6 @@ final class NodeAdd extends Verb {
                             .and("answer", result.answer())
                             .and("folder", result.folder().toString())
                             .and("next", result.next()));
-            return ExitCode.OK;
         });
     }
 }

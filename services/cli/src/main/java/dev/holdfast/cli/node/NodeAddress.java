@@ -10,7 +10,6 @@ import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.node.AddressChange;
 import dev.holdfast.operations.node.MachineAddress;
 import dev.holdfast.setup.local.AddressFiles;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
@@ -71,17 +70,15 @@ final class NodeAddress extends Verb {
         if (local) {
             List<String> written = Stream.concat(files.setInCluster(node, address).stream(), files.setInNodes(node, address).stream())
                     .map(Path::toString).toList();
-            screen().result(node + " is at " + address + " in " + String.join(", ", written)
+            return done(node + " is at " + address + " in " + String.join(", ", written)
                     + ". If a node runs on this machine, restart it.", fields.and("files", written));
-            return ExitCode.OK;
         }
         return operate(change, context -> {
             AddressChange move = new AddressChange(context, node, address);
             move.file(wait, plan -> costs().require(context.access(), plan, force, change));
             files.setInCluster(node, address);
             move.awaitArrival(wait);
-            screen().result(node + " is at " + address + " and in sync.", fields.and("accepted", true));
-            return ExitCode.OK;
+            return done(node + " is at " + address + " and in sync.", fields.and("accepted", true));
         });
     }
 }

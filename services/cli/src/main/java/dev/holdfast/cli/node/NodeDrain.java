@@ -11,7 +11,6 @@ import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.operations.node.Drain;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Cost;
 import dev.holdfast.view.cost.Plan;
@@ -77,8 +76,7 @@ final class NodeDrain extends Verb {
             NodeConfig config = ConfigFile.readNode(folder.nodeYaml());
             // systemd runs ExecStop also after the node has ended, and then sets these (systemd.exec(5)). The log may be gone with it.
             if ("success".equals(System.getenv("SERVICE_RESULT")) && System.getenv("EXIT_CODE") != null) {
-                screen().result(config.node() + " has already stopped.", Fields.of("node", config.node()).and("drained", false));
-                return ExitCode.OK;
+                return done(config.node() + " has already stopped.", Fields.of("node", config.node()).and("drained", false));
             }
             return drain(ClusterAccess.asNode(config, folder), config.node());
         } catch (InvalidConfig unusable) {
@@ -94,9 +92,8 @@ final class NodeDrain extends Verb {
         }
         List<String> ending = policy.resolved(reboot) == ShutdownPolicy.FREEZE ? List.of() : Cost.names(costs().found().ends());
         boolean isNeeded = !ending.isEmpty() && (policy == ShutdownPolicy.MIGRATE || costs().found().losesQuorum());
-        screen().result(
+        return done(
                 name + (isNeeded ? " is drained, but its stop would end " + Cost.some(ending) + "." : " may be stopped."),
                 Fields.of("node", name).and("drained", true));
-        return ExitCode.OK;
     }
 }

@@ -5,7 +5,6 @@ import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.setup.local.Pulled;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Span;
@@ -32,7 +31,7 @@ final class NodeKill extends Verb {
         }
         Pulled pulled = cluster.kill(nodes.toArray(String[]::new));
         String names = String.join(", ", nodes);
-        screen().result(
+        return done(
                 pulled.killed().isEmpty()
                         ? names + ": already off."
                         : "Killed " + names + ": " + pulled.killed().size() + " processes in "
@@ -41,6 +40,5 @@ final class NodeKill extends Verb {
                         .and("at", pulled.at())
                         .and("tookMicros", pulled.took().toNanos() / 1_000)
                         .and("killed", pulled.killed().stream().map(ProcessFields::of).toList()));
-        return ExitCode.OK;
     }
 }

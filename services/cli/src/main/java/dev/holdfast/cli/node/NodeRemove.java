@@ -3,7 +3,6 @@ package dev.holdfast.cli.node;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.node.NodeRemoval;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -32,13 +31,12 @@ final class NodeRemove extends Verb {
         NodeRemoval removal = new NodeRemoval(data(), config(), node);
         return operate(change, context -> {
             NodeRemoval.Result result = removal.run(context, plan -> costs().warn(context.access(), plan));
-            screen().result(
+            return done(
                     node + " is removed." + result.aside().map(path -> " Its folder was moved to " + path + ".").orElse(""),
                     Fields.of("node", node)
                             .and("accepted", true)
                             .and("answer", result.answer())
                             .and("aside", result.aside().map(Path::toString).orElse(null)));
-            return ExitCode.OK;
         });
     }
 }

@@ -3,7 +3,6 @@ package dev.holdfast.cli.node;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.node.NodeReplacement;
-import dev.holdfast.view.ExitCode;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,14 +32,13 @@ final class NodeReplace extends Verb {
         NodeReplacement replacement = new NodeReplacement(data(), config(), knownNode(node));
         return operate(administratorAccess(), change, context -> {
             NodeReplacement.Result result = replacement.run(context, plan -> costs().warn(context.access(), plan));
-            screen().result(
+            return done(
                     result.aside().map(path -> "The old machine's folder was moved to " + path + ".\n").orElse("")
                             + "Next: " + result.next(),
                     Change.fields(result.answer())
                             .and("machine", result.machine())
                             .and("aside", result.aside().map(Path::toString).orElse(null))
                             .and("next", result.next()));
-            return ExitCode.OK;
         });
     }
 }

@@ -4,7 +4,6 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.time.Duration;
 import java.util.List;
@@ -47,10 +46,9 @@ final class NodeStart extends Verb {
             new BringUp(cluster, screen()::progress).await(nodes, timeout);
         }
         String names = String.join(", ", nodes);
-        screen().result(
+        return done(
                 (started.isEmpty() ? names + ": already on." : "Started: " + String.join(", ", started) + ".")
                         + awaited.map(text -> " " + text + ".").orElse(""),
                 Fields.of("nodes", nodes).and("started", started).and("joined", !noWait && quorum));
-        return ExitCode.OK;
     }
 }

@@ -10,7 +10,6 @@ import dev.holdfast.setup.local.ForegroundNode;
 import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.LocalNode;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
@@ -124,12 +123,10 @@ final class NodeStop extends Verb {
     }
 
     private int offAlready(String name) {
-        screen().result(name + ": already off.", Fields.of("node", name).and("stopped", false));
-        return ExitCode.OK;
+        return done(name + ": already off.", Fields.of("node", name).and("stopped", false));
     }
 
     private int stopped(String name) {
-        screen().result("Stopped: " + name + ".", Fields.of("node", name).and("stopped", true));
-        return ExitCode.OK;
+        return done("Stopped: " + name + ".", Fields.of("node", name).and("stopped", true));
     }
 }

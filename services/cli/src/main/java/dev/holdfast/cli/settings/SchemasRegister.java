@@ -13,7 +13,6 @@ import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.schemas.PublishedSchema;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.ClusterAccess;
@@ -74,14 +73,13 @@ final class SchemasRegister extends Verb {
             if (!features.isEmpty()) {
                 screen().progress(features);
             }
-            screen().result(
+            return done(
                     fresh.isEmpty()
                             ? "nothing new: all " + given.schemas().size() + " schemas are in force"
                             : fresh.size() + " schemas are in force now; nodes write with them within seconds",
                     Fields.of("registryUrl", given.registryUrl())
                             .and("schemas", given.schemas().size())
                             .and("new", fresh.stream().map(RegisteredSchema::subject).toList()));
-            return ExitCode.OK;
         }
     }
 

@@ -12,7 +12,6 @@ import dev.holdfast.setup.join.Lobby;
 import dev.holdfast.setup.join.LocalMachine;
 import dev.holdfast.setup.join.Systemd;
 import dev.holdfast.setup.local.Blueprint;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.util.Optional;
@@ -78,8 +77,7 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
                     blueprint, Optional.ofNullable(domain), Greeting.ofNew(node, address()), here, lobby);
             Systemd.requireUnit();
             String text = lobby.conclude(name, () -> creation.run(timeout()));
-            screen().result(text, Fields.of("name", name).and("nodes", ClusterFile.read(UnitFolder.FOLDER.root()).nodes()));
-            return ExitCode.OK;
+            return done(text, Fields.of("name", name).and("nodes", ClusterFile.read(UnitFolder.FOLDER.root()).nodes()));
         } catch (InvalidConfig invalid) {
             throw Failure.badInput(invalid.getMessage());
         }

@@ -3,7 +3,6 @@ package dev.holdfast.cli.setup;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.setup.local.LocalCluster;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import java.time.Duration;
 import java.util.List;
@@ -34,9 +33,8 @@ public final class DownCommand extends Verb implements TopCommand {
             screen().progress("stopping " + String.join(", ", cluster.config().nodes()) + " ...");
         }
         List<String> stopped = cluster.stop(timeout);
-        screen().result(
+        return done(
                 stopped.isEmpty() ? "Nothing was running." : "Down: " + String.join(", ", stopped) + ".",
                 Fields.of("stopped", stopped));
-        return ExitCode.OK;
     }
 }

@@ -36,8 +36,7 @@ public final class InviteCommand extends SetupVerb implements TopCommand {
         Lobby lobby = lobby();
         Enrolment enrolment = new Enrolment(folder, config, lobby, command -> run(command, folder, lobby));
         String text = lobby.conclude(config.name(), () -> enrolment.run(address(), timeout()));
-        screen().result(text, Fields.of("name", config.name()).and("node", lobby.members().getFirst().node()));
-        return ExitCode.OK;
+        return done(text, Fields.of("name", config.name()).and("node", lobby.members().getFirst().node()));
     }
 
     /** Its result is not shown: that says how to move the folder by hand. */

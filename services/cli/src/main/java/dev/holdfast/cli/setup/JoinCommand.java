@@ -12,7 +12,6 @@ import dev.holdfast.setup.join.LocalNetwork;
 import dev.holdfast.setup.join.Systemd;
 import dev.holdfast.setup.pairing.Invitation;
 import dev.holdfast.setup.pairing.JoinCode;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.net.InetSocketAddress;
@@ -73,8 +72,7 @@ public final class JoinCommand extends Verb implements TopCommand {
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             InetSocketAddress to = new InetSocketAddress(LocalNetwork.resolve(inviter), Invitation.PORT);
             Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address), here);
-            screen().result(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
-            return ExitCode.OK;
+            return done(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
         }
     }
 

@@ -13,7 +13,6 @@ import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.local.LocalCluster;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.net.URI;
@@ -94,7 +93,7 @@ public final class UpCommand extends Verb implements TopCommand {
             case Net net -> config = startHere(options);
             case Addresses addresses -> awaitElsewhere(config);
         }
-        screen().result(
+        return done(
                 "Up: " + String.join(", ", config.nodes()) + " in " + folder().root() + ". './holdfast status' shows them"
                         + (config.reach() instanceof Net ? ", './holdfast down' stops them." : "."),
                 Fields.of("name", config.name())
@@ -102,7 +101,6 @@ public final class UpCommand extends Verb implements TopCommand {
                         .and("nodes", config.nodes())
                         .and("profile", config.profile())
                         .and("bootstrap", bootstrap(config)));
-        return ExitCode.OK;
     }
 
     private ClusterFolder folder() {

@@ -15,8 +15,10 @@ import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
+import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
+import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
@@ -134,6 +136,12 @@ public abstract class Verb implements Callable<Integer> {
 
     protected final Screen screen() {
         return new Screen(spec.commandLine().getOut(), spec.commandLine().getErr(), root().format(), costs().fields());
+    }
+
+    /** Prints the result of a command that has succeeded, and returns its exit code. */
+    protected final int done(String sentence, Fields fields) {
+        screen().result(sentence, fields);
+        return ExitCode.OK;
     }
 
     protected final ProgressListener progress() {
