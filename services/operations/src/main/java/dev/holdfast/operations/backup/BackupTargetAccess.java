@@ -5,6 +5,7 @@ import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.operations.drill.IfStopped;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
@@ -22,13 +23,12 @@ public final class BackupTargetAccess implements AutoCloseable {
 
     private final Target target;
     private final Path work;
-    private final Thread atExit;
+    private final IfStopped atExit;
 
     private BackupTargetAccess(Target target, Path work) {
         this.target = target;
         this.work = work;
-        this.atExit = new Thread(() -> FileTree.discard(work));
-        Runtime.getRuntime().addShutdownHook(atExit);
+        this.atExit = new IfStopped(() -> FileTree.discard(work));
     }
 
     /**
@@ -88,10 +88,6 @@ public final class BackupTargetAccess implements AutoCloseable {
     @Override
     public void close() {
         FileTree.discard(work);
-        try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException exiting) {
-            // The hook runs already.
-        }
+        atExit.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.operations.imports;
 
+import dev.holdfast.operations.drill.IfStopped;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,8 +43,7 @@ public final class Tool {
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.environment().put("LC_ALL", "C.UTF-8");
             Process process = builder.start();
-            Thread end = new Thread(process::destroyForcibly, "end-of-" + command.getFirst());
-            Runtime.getRuntime().addShutdownHook(end);
+            IfStopped end = new IfStopped(process::destroyForcibly);
             try {
                 process.getOutputStream().close();
                 CompletableFuture<String> said = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
@@ -52,20 +52,12 @@ public final class Tool {
                 return new Result(process.waitFor(), "", said.join().strip());
             } finally {
                 process.destroyForcibly();
-                forget(end);
+                end.close();
             }
         } catch (IOException failed) {
             throw Failure.failed("'" + String.join(" ", command) + "' could not be run: " + failed.getMessage(), failed);
         } catch (InterruptedException ending) {
             throw Failure.interrupted();
-        }
-    }
-
-    private static void forget(Thread end) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(end);
-        } catch (IllegalStateException ending) {
-            // This process is ending, and runs it.
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.operations.restore;
 
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.operations.drill.IfStopped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,11 +11,11 @@ import java.nio.file.Path;
 public final class ScratchFolder implements AutoCloseable {
 
     private final Path folder;
-    private final Thread atExit = new Thread(this::delete, "delete-scratch");
+    private final IfStopped atExit;
 
     public ScratchFolder(Path parent) throws IOException {
         this.folder = Files.createTempDirectory(parent, ".holdfast-incomplete-");
-        Runtime.getRuntime().addShutdownHook(atExit);
+        this.atExit = new IfStopped(this::delete);
     }
 
     public Path folder() {
@@ -24,11 +25,7 @@ public final class ScratchFolder implements AutoCloseable {
     @Override
     public void close() {
         delete();
-        try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException ending) {
-            // This process is ending, and runs it.
-        }
+        atExit.close();
     }
 
     private synchronized void delete() {
