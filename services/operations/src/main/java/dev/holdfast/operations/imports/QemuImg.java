@@ -1,8 +1,7 @@
 package dev.holdfast.operations.imports;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.operations.imports.format.DiskImage;
 import dev.holdfast.view.Failure;
@@ -14,9 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Scanner;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
@@ -37,15 +34,18 @@ final class QemuImg {
      * @throws Failure if a program writes to it, if it builds on another image, or if it is damaged
      */
     static long sizeOf(DiskImage image) {
-        Map<String, String> known = fields(run(image, "info", List.of("--output=json"), List.of()).output());
-        if (known.containsKey("backing-filename")) {
+        Tool.Result ended = Tool.run(command(image, "info", List.of("--output=json"), List.of()));
+        require(image, "info", ended);
+        // Only the outermost object counts; newer versions also tell of what is below the image.
+        JsonNode known = parse(ended.output());
+        if (known.has("backing-filename")) {
             throw Failure.badInput("%s: holds only the changes to the backing image %s. Merge both files with 'qemu-img convert'"
-                    .formatted(image.file(), known.get("backing-filename")));
+                    .formatted(image.file(), known.get("backing-filename").asText()));
         }
-        if (Boolean.parseBoolean(known.get("encrypted"))) {
+        if (known.path("encrypted").asBoolean()) {
             throw Failure.badInput(image.file() + ": is encrypted: decrypt it first, with qemu-img convert");
         }
-        return Long.parseLong(known.get("virtual-size"));
+        return Long.parseLong(known.path("virtual-size").asText());
     }
 
     /** How much of it holds data, and so needs room. */
@@ -105,12 +105,6 @@ final class QemuImg {
         }
     }
 
-    private static Tool.Result run(DiskImage image, String verb, List<String> options, List<String> after) {
-        Tool.Result ended = Tool.run(command(image, verb, options, after));
-        require(image, verb, ended);
-        return ended;
-    }
-
     private static List<String> command(DiskImage image, String verb, List<String> options, List<String> after) {
         if (!SearchPath.here().has(PROGRAM)) {
             throw Failure.failed("qemu-img is not installed. Run: apt-get install qemu-utils (Debian, Ubuntu)"
@@ -135,18 +129,9 @@ final class QemuImg {
                 .formatted(image.file(), verb, ended.status(), ended.said().lines().findFirst().orElse("no error message")));
     }
 
-    /** The values of the outermost object; newer versions also tell of what is below the image. */
-    private static Map<String, String> fields(String json) {
-        Map<String, String> fields = new HashMap<>();
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
-            int depth = 0;
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-                if (depth == 1 && token.isScalarValue()) {
-                    fields.put(parser.currentName(), parser.getText());
-                }
-            }
-            return fields;
+    private static JsonNode parse(String json) {
+        try {
+            return new ObjectMapper().readTree(json);
         } catch (IOException foreign) {
             throw new UncheckedIOException("the output of qemu-img is not JSON", foreign);
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.operations.support;
 
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.view.Failure;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -105,13 +105,6 @@ public final class SupportZip implements AutoCloseable {
     }
 
     private void removeWork() {
-        try (Stream<Path> files = Files.list(work)) {
-            for (Path each : files.toList()) {
-                Files.deleteIfExists(each);
-            }
-            Files.delete(work);
-        } catch (IOException gone) {
-            // The folder is removed already, or its disk has failed. That failure is the one to report.
-        }
+        FileTree.discard(work);
     }
 }

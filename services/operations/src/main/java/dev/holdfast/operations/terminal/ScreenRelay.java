@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -72,14 +71,7 @@ public final class ScreenRelay implements AutoCloseable {
     }
 
     private SocketChannel screen() throws IOException {
-        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        try {
-            channel.connect(UnixDomainSocketAddress.of(socket));
-            return channel;
-        } catch (IOException notThere) {
-            channel.close();
-            throw notThere;
-        }
+        return SocketChannel.open(UnixDomainSocketAddress.of(socket));
     }
 
     @Override

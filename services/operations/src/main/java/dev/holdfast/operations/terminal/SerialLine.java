@@ -3,7 +3,6 @@ package dev.holdfast.operations.terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -32,8 +31,7 @@ public final class SerialLine {
 
     /** @param isTyped whether a person presses the keys, who has seen all that they want when they leave */
     public static void join(Path socket, InputStream keys, OutputStream screen, boolean isTyped) throws IOException {
-        try (SocketChannel line = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            line.connect(UnixDomainSocketAddress.of(socket));
+        try (SocketChannel line = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             Thread reading = Thread.ofPlatform().daemon().name("serial-line").start(() -> {
                 try {
                     show(line, screen);
