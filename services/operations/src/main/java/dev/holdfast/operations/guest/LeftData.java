@@ -26,12 +26,7 @@ import java.util.function.Supplier;
 public final class LeftData {
 
     /** When somebody asked for a removal. */
-    record Asked(String command, Instant at, boolean deletes) {
-
-        Asked(String command, Instant at) {
-            this(command, at, false);
-        }
-    }
+    record Asked(String command, Instant at, boolean deletes) {}
 
     private LeftData() {}
 

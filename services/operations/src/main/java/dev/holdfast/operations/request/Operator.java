@@ -91,9 +91,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     private Answer ask(OperatorCommand.Request request, Seen seen) {
         String id = UUID.randomUUID().toString();
         try (Timeline events = Timeline.fromNow(access)) {
-            Position written = write(record(
-                    TopicCatalogue.OPERATOR_COMMANDS, request.target(),
-                    new OperatorCommand(id, who, why, Instant.now(), request, seen)));
+            Position written = write(record(new OperatorCommand(id, who, why, Instant.now(), request, seen)));
             return await(events, written, event -> toCommand(id, event));
         }
     }
@@ -111,7 +109,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
                 access.codecs());
         try (Timeline events = Timeline.fromLast(access, RECENT)) {
             return answerAmong(events.readToEnd(), id).orElseGet(() -> {
-                Position written = write(record(TopicCatalogue.OPERATOR_COMMANDS, request.target(), command));
+                Position written = write(record(command));
                 return await(events, written, event -> toCommand(id, event));
             });
         }
@@ -200,7 +198,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
                         + "previous release's schemas. When all nodes run this release, run './holdfast schemas register' "
                         + "and add the guest again");
             }
-            write(command(id, new OperatorCommand.DeclareGuest(spec.name())));
+            write(record(new OperatorCommand(id, who, why, Instant.now(), new OperatorCommand.DeclareGuest(spec.name()))));
             Position written = write(record(TopicCatalogue.GUEST_SPECS, spec.name(), declared));
             return await(events, written, event -> toCommand(id, event));
         }
@@ -230,10 +228,8 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
         write(access.encoder().tombstone(TopicCatalogue.GUEST_SPECS, guest));
     }
 
-    private ProducerRecord<byte[], byte[]> command(String id, OperatorCommand.Request request) {
-        return record(
-                TopicCatalogue.OPERATOR_COMMANDS, request.target(),
-                new OperatorCommand(id, who, why, Instant.now(), request));
+    private ProducerRecord<byte[], byte[]> record(OperatorCommand command) {
+        return record(TopicCatalogue.OPERATOR_COMMANDS, command.request().target(), command);
     }
 
     private ProducerRecord<byte[], byte[]> record(Topic topic, String key, Record body) {

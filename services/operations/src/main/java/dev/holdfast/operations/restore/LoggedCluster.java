@@ -5,9 +5,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.guest.FirstStart;
 import dev.holdfast.operations.request.Operator;
-import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.read.StateReader;
-import java.time.Instant;
 
 /** A cluster that is reached through its log. */
 record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements RestoreCluster {
@@ -29,8 +27,7 @@ record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStar
 
     @Override
     public boolean order(OperatorCommand.ReplaceVolume order) {
-        OperatorCommand sample = new OperatorCommand("", "", "", Instant.EPOCH, order);
-        if (!operator.access().codecs().of(TopicCatalogue.OPERATOR_COMMANDS).carriesAllOf(sample)) {
+        if (!operator.canAsk(order)) {
             return false;
         }
         operator.ask(order).orFailed();

@@ -27,8 +27,8 @@ class LeftDataTest {
 
     private static final long SECOND = 1_000_000_000L;
     private static final Codecs CODECS = Codecs.derivingIds();
-    private static final LeftData.Asked REMOVED = new LeftData.Asked("command-3", Instant.EPOCH);
-    private static final LeftData.Asked REFUSED = new LeftData.Asked("command-4", Instant.EPOCH);
+    private static final LeftData.Asked REMOVED = new LeftData.Asked("command-3", Instant.EPOCH, false);
+    private static final LeftData.Asked REFUSED = new LeftData.Asked("command-4", Instant.EPOCH, false);
     private static final List<byte[]> JOURNAL = new ArrayList<>();
 
     private static int afterRemoval;
