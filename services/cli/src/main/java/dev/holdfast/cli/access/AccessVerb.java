@@ -2,7 +2,6 @@ package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.operations.security.ClusterCertificates;
@@ -16,7 +15,7 @@ abstract class AccessVerb extends Verb {
     public final Integer call() {
         ClusterConfig config = ClusterCertificates.requireSecure(config(), data());
         try (ClusterAccess access = administratorAccess()) {
-            change(new AccessLog(access, new ClusterFolder(data()), config, screen()::progress));
+            change(new AccessLog(access, clusterFolder(), config, screen()::progress));
         }
         return ExitCode.OK;
     }
@@ -24,6 +23,6 @@ abstract class AccessVerb extends Verb {
     abstract void change(AccessLog log);
 
     final ClusterSecrets secrets() {
-        return new ClusterFolder(data()).secrets();
+        return clusterFolder().secrets();
     }
 }

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.view.output.Fields;
@@ -37,7 +36,7 @@ final class SecurityCertificate extends Verb {
     @Override
     public Integer call() {
         new ClusterCertificates(config(), data()).issue(user, file, days);
-        ClusterSecrets secrets = new ClusterFolder(data()).secrets();
+        ClusterSecrets secrets = clusterFolder().secrets();
         return done(
                 "Key and certificate of " + user + " are in " + file + ". The authority to trust is in " + secrets.authority(),
                 Fields.of("user", user).and("file", file.toString()).and("authority", secrets.authority().toString())

@@ -30,7 +30,7 @@ final class SecurityPassword extends Verb {
     public Integer call() {
         ClusterConfig config = ClusterCertificates.requireSecure(config(), data());
         String name = People.nameOf(user);
-        ClusterFolder folder = new ClusterFolder(data());
+        ClusterFolder folder = clusterFolder();
         try (ClusterAccess access = administratorAccess()) {
             new People(new AccessLog(access, folder, config, screen()::progress)).newPassword(name);
         }

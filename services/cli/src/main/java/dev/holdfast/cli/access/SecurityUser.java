@@ -2,7 +2,6 @@ package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Group;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.operations.security.AccessLog;
@@ -50,7 +49,7 @@ final class SecurityUser extends Group {
                       %s  in FOLDER/security
                       %s  in FOLDER/security
                     There: HOLDFAST_USER=%s ./holdfast status --data FOLDER""".formatted(
-                            name, role, new ClusterFolder(data()).clusterYaml(), secrets().authority(), secrets().passwordOf(name), name),
+                            name, role, clusterFolder().clusterYaml(), secrets().authority(), secrets().passwordOf(name), name),
                     Fields.of("user", name).and("role", role.toString()).and("file", secrets().passwordOf(name).toString()));
         }
     }

@@ -2,7 +2,6 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.verb.Verb;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.operations.terminal.RunningMachine;
 import dev.holdfast.operations.terminal.ScreenRelay;
@@ -64,7 +63,7 @@ final class GuestConsole extends Verb {
 
     private MachineSockets sockets() {
         try (ClusterAccess access = access()) {
-            return RunningMachine.of(KnownGuest.named(access, guest), config(), new ClusterFolder(data()));
+            return RunningMachine.of(KnownGuest.named(access, guest), config(), clusterFolder());
         }
     }
 }

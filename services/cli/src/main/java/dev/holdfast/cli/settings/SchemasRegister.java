@@ -2,7 +2,6 @@ package dev.holdfast.cli.settings;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.RegisteredSchemas.RegisteredSchema;
@@ -69,7 +68,7 @@ final class SchemasRegister extends Verb {
             if (!fresh.isEmpty()) {
                 putInForce(access, config, before, fresh);
             }
-            String features = KafkaFeatures.raise(config, new ClusterFolder(data()));
+            String features = KafkaFeatures.raise(config, clusterFolder());
             if (!features.isEmpty()) {
                 screen().progress(features);
             }

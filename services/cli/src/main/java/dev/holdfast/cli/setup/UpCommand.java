@@ -5,7 +5,6 @@ import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.guest.Passwords;
@@ -94,17 +93,13 @@ public final class UpCommand extends Verb implements TopCommand {
             case Addresses addresses -> awaitElsewhere(config);
         }
         return done(
-                "Up: " + String.join(", ", config.nodes()) + " in " + folder().root() + ". './holdfast status' shows them"
+                "Up: " + String.join(", ", config.nodes()) + " in " + clusterFolder().root() + ". './holdfast status' shows them"
                         + (config.reach() instanceof Net ? ", './holdfast down' stops them." : "."),
                 Fields.of("name", config.name())
-                        .and("data", folder().root().toString())
+                        .and("data", clusterFolder().root().toString())
                         .and("nodes", config.nodes())
                         .and("profile", config.profile())
                         .and("bootstrap", bootstrap(config)));
-    }
-
-    private ClusterFolder folder() {
-        return new ClusterFolder(data());
     }
 
     private static List<String> bootstrap(ClusterConfig config) {
@@ -123,7 +118,7 @@ public final class UpCommand extends Verb implements TopCommand {
             throw Failure.badInput("--heap: the nodes run on separate machines. Give the option to './holdfast node run' there");
         }
         screen().progress("the nodes start on their own machines; waiting for " + bootstrap(config));
-        new BringUp(config, folder(), screen()::progress).run(timeout);
+        new BringUp(config, clusterFolder(), screen()::progress).run(timeout);
     }
 
     private void createIfNone() {

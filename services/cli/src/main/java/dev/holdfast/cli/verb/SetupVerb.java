@@ -49,7 +49,7 @@ public abstract class SetupVerb extends Verb {
     protected final ClusterFolder currentFolder() {
         ClusterConfig config = config();
         if (isAnywhere()) {
-            return new ClusterFolder(data());
+            return clusterFolder();
         }
         try {
             ConfigFile.write(UnitFolder.FOLDER.clusterYaml(), config);

@@ -47,6 +47,10 @@ public abstract class Verb implements Callable<Integer> {
         return isAnywhere() || !UnitFolder.isInUse() ? root().data() : UnitFolder.FOLDER.root();
     }
 
+    protected final ClusterFolder clusterFolder() {
+        return new ClusterFolder(data());
+    }
+
     /** The folder for a new cluster: never that of this machine's node, unless it is named. */
     protected final Path newData() {
         return root().data();
@@ -59,7 +63,7 @@ public abstract class Verb implements Callable<Integer> {
 
     /** @throws Failure if another folder is named than the one in which the unit looks for nodes */
     protected final void requireFolderOfUnit() {
-        if (isDataNamed() && !new ClusterFolder(data()).equals(UnitFolder.FOLDER)) {
+        if (isDataNamed() && !clusterFolder().equals(UnitFolder.FOLDER)) {
             throw Failure.badInput("--data " + data() + ": systemd runs nodes in " + UnitFolder.FOLDER.root()
                     + ". Leave out --data and HOLDFAST_DATA. To use another disk, mount it there");
         }
@@ -99,7 +103,7 @@ public abstract class Verb implements Callable<Integer> {
         ClusterConfig config = config();
         return switch (config.reach()) {
             case Net net -> LocalAccess.to(cluster());
-            case Addresses addresses -> ClusterAccess.to(config, new ClusterFolder(data()));
+            case Addresses addresses -> ClusterAccess.to(config, clusterFolder());
         };
     }
 
@@ -113,7 +117,7 @@ public abstract class Verb implements Callable<Integer> {
         if (config.reach() instanceof Net) {
             LocalAccess.requireRunning(cluster());
         }
-        return ClusterAccess.asAdministrator(config, new ClusterFolder(data()));
+        return ClusterAccess.asAdministrator(config, clusterFolder());
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.holdfast.cli.web;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
-import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.console.Console;
 import dev.holdfast.console.http.Endpoint;
 import dev.holdfast.console.http.ServerCertificate;
@@ -90,7 +89,7 @@ public final class ConsoleCommand extends Verb implements TopCommand {
         Optional<ClusterConfig> cluster = sites == null ? Optional.of(config()) : Optional.empty();
         Console.Options options = options(endpoint);
         try (Console console = cluster.isPresent()
-                ? Console.ofCluster(this::config, new ClusterFolder(data()), options)
+                ? Console.ofCluster(this::config, clusterFolder(), options)
                 : Console.ofSites(sites, options)) {
             Runtime.getRuntime().addShutdownHook(new Thread(console::close));
             announce(console, options.certificate().map(ServerCertificate::fingerprint));
