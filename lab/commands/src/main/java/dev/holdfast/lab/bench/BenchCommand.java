@@ -15,7 +15,6 @@ import picocli.CommandLine.Spec;
         subcommands = {FailoverCommand.class, ReplicationCommand.class, ReplaySpeedCommand.class,
             SoakCommand.class, BackupBenchCommand.class, DecideCommand.class, PausesCommand.class,
             StartCommand.class},
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 3 --profile fast   measure failover time",
             "  ./holdfast bench replay                             measure journal replay speed",

@@ -38,7 +38,6 @@ import picocli.CommandLine.Option;
             "Measure failover time over many simulated power failures.",
             "It starts one cluster per profile and prints a summary of each phase.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench failover --runs 10 --pull owner,worst --profile fast,default --idle --resume runs.jsonl",
             "  ./holdfast bench failover --fencing power,silence --how kill,silence --profile fast,quick --resume runs.jsonl",

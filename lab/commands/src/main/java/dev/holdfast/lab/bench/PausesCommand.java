@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
             "Pause healthy nodes under load and count how many lose their power.",
             "Each pause stops the services and the broker of one node for 1 to 5 s. Every third stops two nodes, which stalls the log.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench pauses --for 1h --resume pauses.jsonl",
             "  ./holdfast bench pauses --summary pauses.jsonl   print the table without measuring",

@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
             "Rates per core use the CPU time of the one thread that does the work. To measure elapsed time on one "
                     + "core, run it under 'taskset -c 0'.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench replay",
             "  ./holdfast bench replay --file journal.avro --runs 3",

@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
             "It needs root and working ZFS. On Debian, 'infra/ci/prepare' sets up ZFS and 'apt-get install sanoid' "
                     + "installs syncoid. The pools are sparse files in --folder and are destroyed at the end.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench replication",
             "  ./holdfast bench replication --size 128 --runs 3 --guests 1,10",

@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
             "It kills, disconnects and stalls nodes in turn. As root it also hangs their disks, each on a sparse 4 "
                     + "GiB image. Heartbeats and reports are deleted after 10 minutes instead of a week.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench soak --for 2h --resume soak.jsonl",
             "  ./holdfast bench soak --summary soak.jsonl   print the table without measuring",

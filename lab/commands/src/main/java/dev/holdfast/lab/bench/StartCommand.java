@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
             "Measure how long a command, a new cluster and a node take to start.",
             "Each run makes a cluster, asks for its status five times, and restarts one node. Times are medians.",
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./holdfast bench start --beside ../last-release/holdfast")
 final class StartCommand extends Verb {
 

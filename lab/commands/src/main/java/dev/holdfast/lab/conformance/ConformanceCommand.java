@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
                     + "a feature Holdfast lacks is reported as notSupported. The exit code is 1 if a scenario fails, and 0 if "
                     + "none fails or the folder has no scenarios.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast conformance ../scenarios -o json",
         })

@@ -30,7 +30,6 @@ import picocli.CommandLine.Option;
             "Show a failover on a local three-node cluster.",
             "It starts a database under load, powers off one node and measures how the database recovers.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast demo                                   power off the node that runs the database",
             "  ./holdfast demo --pull worst --how silence        worst case: the node with all roles goes silent",

@@ -15,7 +15,6 @@ import picocli.CommandLine.Spec;
                     + "run on the simulator and need no cluster. You can write your own.",
         },
         subcommands = {ScenarioList.class, ScenarioShow.class, ScenarioRun.class, ScenarioCommands.class},
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast scenario list                  list the built-in scenarios",
             "  ./holdfast scenario run owner-pulled      run one and show its events",

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "commands",
         description = "List the commands that a scenario can use.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast scenario commands",
         })

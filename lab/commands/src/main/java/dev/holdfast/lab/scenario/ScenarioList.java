@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         description = "List the scenarios in a folder.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast scenario list",
             "  ./holdfast scenario list my-scenarios",

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = "Run scenarios on the simulator and compare actual with expected events.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast scenario run owner-pulled      run one and show its events",
             "  ./holdfast scenario run my.txt --update   write the actual events into your file",

@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         description = "Print a scenario without running it.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast scenario show owner-pulled",
         })

@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
                     + "Tolerated faults must never cause a violation. With other faults, the simulator must find a violation in "
                     + "some run.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast simulate --seeds 20000                 inject all tolerated faults",
             "  ./holdfast simulate --seeds 1 --from 81           repeat one run",

@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
                     + "files. With --year or --month it makes daily backups, thins them, and compares two restores with the guest. "
                     + "The exit code is 1 if a restore differs.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench backup --size 100 --rounds 3",
             "  ./holdfast bench backup --year",

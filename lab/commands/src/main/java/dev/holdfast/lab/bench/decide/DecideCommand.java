@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
                     + "suspect and fence the lost nodes and order the promotion of their guests. The result of each pass is checked.",
             "Times are CPU time of the deciding thread, without Kafka, encoding and garbage collection.",
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./holdfast bench decide --nodes 64 --guests 5000 --lost 6",
             "  ./holdfast bench decide --nodes 3 --guests 200 --lost 1 -o json",
