@@ -106,7 +106,9 @@ class ReadinessIT {
         assertThat(cluster.json(0, "status").toString()).contains("\"failover\":{\"ready\":false,\"says\":\"" + gap);
         assertThat(cluster.holdfast("doctor", "-o", "json").text()).contains(gap, "can run on " + first + ";");
         assertThat(Compose.answer(cluster.httpOf(third), "/metrics"))
-                .contains("holdfast_guest_unprotected{guest=\"app\"} 1", "holdfast_guest_unprotected{guest=\"appliance\"} 0");
+                .contains(
+                        "holdfast_guest_unprotected{guest=\"app\"} 1",
+                        "holdfast_guest_unprotected{guest=\"appliance\"} 0");
         Browser.orSkip();
         try (ConsoleProcess console = new ConsoleProcess(
                         cluster.folder(), "--data", cluster.machines().data().toString());

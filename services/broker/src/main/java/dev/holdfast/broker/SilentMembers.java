@@ -105,7 +105,8 @@ final class SilentMembers {
 
     DescribedGroup describe(long withinNanos) throws ExecutionException, InterruptedException, TimeoutException {
         return coordinator
-                .streamsGroupDescribe(context(ApiKeys.STREAMS_GROUP_DESCRIBE), List.of(DecisionGroup.APPLICATION), false)
+                .streamsGroupDescribe(
+                        context(ApiKeys.STREAMS_GROUP_DESCRIBE), List.of(DecisionGroup.APPLICATION), false)
                 .get(withinNanos, TimeUnit.NANOSECONDS)
                 .getFirst();
     }

@@ -32,9 +32,7 @@ final class BackupSpace extends Verb {
             Space space = Space.note(served, Instant.now());
             return done(
                     Size.of(space.free()) + " of " + Size.of(space.total()) + " are free in " + folder + ".",
-                    Fields.of("free", space.free())
-                            .and("total", space.total())
-                            .and("at", space.at()));
+                    Fields.of("free", space.free()).and("total", space.total()).and("at", space.at()));
         } catch (IOException failed) {
             throw TargetFolder.failure(failed);
         }

@@ -47,9 +47,7 @@ public final class FenceSecret extends Verb {
         return done(
                 "Stored secret " + name + " on " + String.join(", ", stored.here()) + "."
                         + (stored.elsewhere().isEmpty() ? "" : rest),
-                Fields.of("secret", name)
-                        .and("installed", stored.here())
-                        .and("elsewhere", stored.elsewhere()));
+                Fields.of("secret", name).and("installed", stored.here()).and("elsewhere", stored.elsewhere()));
     }
 
     private String typed(Console console) {

@@ -70,8 +70,7 @@ record NodeFenceHost(
             send(record);
             return;
         }
-        Outcome outcome =
-                new RequestClient(config.cluster(), folder.secrets().of(ServiceName.RECOVERY)).submit(record);
+        Outcome outcome = new RequestClient(config.cluster(), folder.secrets().of(ServiceName.RECOVERY)).submit(record);
         if (!(outcome instanceof Outcome.Written)) {
             LOG.warn("Cannot ask for the {}: {}", command.why(), outcome);
         }
