@@ -15,6 +15,7 @@
 
   <properties>
     <jdeb.skip>false</jdeb.skip>
+    <archive.skip>${jdeb.skip}</archive.skip>
     <!-- Of the toolchain. -->
     <java>java</java>
     <jlink>jlink</jlink>
@@ -38,7 +39,7 @@
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${jdeb.skip}</skip>
+              <skip>${archive.skip}</skip>
               <executable>${java}</executable>
               <arguments>
                 <argument>-cp</argument>
