@@ -6,7 +6,6 @@ import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.lease.ChainedLease;
-import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
@@ -15,6 +14,7 @@ import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.Watchdog;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.TopicWriter;
@@ -140,11 +140,6 @@ public final class Heart implements AutoCloseable {
     }
 
     /** Newer settings are in force: taken on while guests run, as soon as that is safe. */
-    public void take(ClusterSettings settings) {
-        take(settings.version(), settings.timing());
-    }
-
-    /** The same for a node that derives its own timing from the settings. */
     public void take(long version, Timing timing) {
         beating.offer(version, timing);
     }

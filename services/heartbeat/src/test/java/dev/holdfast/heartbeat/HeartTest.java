@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.Incarnation;
@@ -16,6 +15,7 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.Watchdog;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.TimeLeft;
@@ -325,16 +325,7 @@ class HeartTest {
         holdLeaseAndArm();
         Timing shorter =
                 new Timing("short", ofMillis(500), ofSeconds(7), ofSeconds(2), ofMillis(500), ofSeconds(1), 0.001);
-        heart.take(new ClusterSettings(
-                2,
-                "cluster-1",
-                "topic-1",
-                List.of("a", "b", "c"),
-                shorter,
-                ClusterSettings.COLD_START_WAIT,
-                ClusterSettings.SUSPECT_ROUNDS,
-                "test",
-                "test"));
+        heart.take(2, shorter);
 
         guard.refusal = Refusal.NO_ANSWER;
         heart.feed();

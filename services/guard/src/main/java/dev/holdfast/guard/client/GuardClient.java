@@ -36,7 +36,7 @@ import java.util.function.Function;
  * <p>Several clients may be connected at once. The one that armed is special: the guard takes the end of its
  * connection for the end of the services, and only it may feed, give up and disarm.
  */
-public final class GuardClient implements AutoCloseable {
+public final class GuardClient implements AgentGuard {
 
     /** How long ordinary requests wait for an answer. */
     public static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -94,11 +94,17 @@ public final class GuardClient implements AutoCloseable {
         return welcome;
     }
 
+    @Override
+    public String kind() {
+        return welcome.kind();
+    }
+
     /**
      * The watchdog device that the guard feeds; empty if it has none.
      *
      * @return refused with GUESTS_ALIVE (try again), or INVALID if the device cannot be used
      */
+    @Override
     public Answer<Optional<WatchdogDevice>> device() {
         if (!welcome.kind().equals(Reply.Welcome.WITH_DEVICE)) {
             return new Answer.Given<>(Optional.empty());
@@ -111,6 +117,7 @@ public final class GuardClient implements AutoCloseable {
      *
      * @return refused as {@link #feed} is, or with GUESTS_ALIVE while there are guests
      */
+    @Override
     public Answer<Reply.Done> testDevice(Incarnation incarnation, boolean begins) {
         return ask(new Request.TestDevice(incarnation, begins), Reply.Done.class);
     }
@@ -124,6 +131,7 @@ public final class GuardClient implements AutoCloseable {
      * @return the time left until the guard would expire; refused with NOT_NEWER, ALREADY_ARMED, GUESTS_ALIVE (try
      *     again: deaths are still being verified), LEASE_TOO_SHORT, GUARD_ENDING, INVALID
      */
+    @Override
     public Answer<Duration> arm(Incarnation incarnation, TimeLeft lease, Duration wd) {
         return map(ask(new Request.Arm(incarnation, lease, wd), Reply.Fed.class), Reply.Fed::left);
     }
@@ -135,6 +143,7 @@ public final class GuardClient implements AutoCloseable {
      *     LEASE_TOO_SHORT, RECOVERY_SILENT, NOT_THE_ARMING_CONNECTION. A refusal changes nothing: the deadline of
      *     the last accepted feed stands
      */
+    @Override
     public Answer<Duration> feed(Incarnation incarnation, TimeLeft lease, Duration wd) {
         return map(ask(new Request.Feed(incarnation, lease, wd), Reply.Fed.class), Reply.Fed::left);
     }
@@ -145,16 +154,19 @@ public final class GuardClient implements AutoCloseable {
     }
 
     /** Expires at once, because the services know that their lease is gone. */
+    @Override
     public Answer<Reply.Done> giveUp(Incarnation incarnation, String why) {
         return ask(new Request.GiveUp(incarnation, why), Reply.Done.class);
     }
 
     /** Says, after an expiry, that the services live and will come back as a newer incarnation. */
+    @Override
     public Answer<Reply.Done> acknowledge(Incarnation expired) {
         return ask(new Request.Acknowledge(expired), Reply.Done.class);
     }
 
     /** The clean end: refused with GUESTS_ALIVE while there are guests. */
+    @Override
     public Answer<Reply.Done> disarm(Incarnation incarnation) {
         return ask(new Request.Disarm(incarnation), Reply.Done.class);
     }
@@ -217,6 +229,7 @@ public final class GuardClient implements AutoCloseable {
         return ask(new Request.RemoveHelper(process), Reply.Done.class);
     }
 
+    @Override
     public Answer<GuardStatus> status() {
         return map(ask(new Request.AskStatus(), Reply.Status.class), Reply.Status::status);
     }
@@ -241,6 +254,7 @@ public final class GuardClient implements AutoCloseable {
      *
      * @return refused with ALREADY_ARMED while an earlier one is armed
      */
+    @Override
     public Answer<Reply.Done> begin(PresentIncarnation present) {
         return ask(new Request.Begin(present), Reply.Done.class);
     }
@@ -265,6 +279,7 @@ public final class GuardClient implements AutoCloseable {
     }
 
     /** What was last said with {@link #mayRun} under the present incarnation, and with {@link #holdRoles}. */
+    @Override
     public Answer<Reply.Running> running() {
         return ask(new Request.AskRunning(), Reply.Running.class);
     }
@@ -276,6 +291,7 @@ public final class GuardClient implements AutoCloseable {
      * @return refused with OTHER_INCARNATION if that incarnation is not present, NO_ANSWER if it takes longer than
      *     {@code atMost}
      */
+    @Override
     public Answer<Reply.Done> endGuests(Incarnation incarnation, String why, Duration atMost) {
         return await(connection.ask(new Request.EndGuests(incarnation, why), Reply.Done.class), atMost);
     }

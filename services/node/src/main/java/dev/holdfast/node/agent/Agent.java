@@ -2,6 +2,8 @@ package dev.holdfast.node.agent;
 
 import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.guard.client.AgentGuard;
+import dev.holdfast.guard.client.GuardClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,7 +48,7 @@ public final class Agent implements AutoCloseable {
     private volatile Thread thread;
 
     public Agent(Surroundings around) {
-        this(around, ConnectedGuard.at(around.facts().run()), Timer.SYSTEM);
+        this(around, listener -> GuardClient.connect(around.facts().run(), "heartbeat", listener), Timer.SYSTEM);
     }
 
     Agent(Surroundings around, AgentGuard.Connector guards, Timer timer) {

@@ -17,6 +17,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.guard.client.AgentGuard;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuardStatus;

@@ -4,6 +4,7 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.roles.NodeRoles;
+import dev.holdfast.guard.client.AgentGuard;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuardStatus;
@@ -99,18 +100,21 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     }
 
     @Override
-    public void giveUp(Incarnation incarnation, String why) {
+    public Answer<Reply.Done> giveUp(Incarnation incarnation, String why) {
         note("giveUp");
+        return new Answer.Given<>(new Reply.Done());
     }
 
     @Override
-    public void acknowledge(Incarnation expired) {
+    public Answer<Reply.Done> acknowledge(Incarnation expired) {
         note("acknowledge");
+        return new Answer.Given<>(new Reply.Done());
     }
 
     @Override
-    public void endGuests(Incarnation incarnation, String why, Duration atMost) {
+    public Answer<Reply.Done> endGuests(Incarnation incarnation, String why, Duration atMost) {
         note("endGuests");
+        return new Answer.Given<>(new Reply.Done());
     }
 
     @Override

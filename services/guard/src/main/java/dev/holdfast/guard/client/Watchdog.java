@@ -1,12 +1,10 @@
-package dev.holdfast.heartbeat;
+package dev.holdfast.guard.client;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.guard.client.Answer;
-import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.host.clock.TimeLeft;
 import java.time.Duration;
 
-/** What a {@link Heart} asks of the guard. Both calls answer with the time left until the guard expires. */
+/** What a node's heart asks of the guard. Both calls answer with the time left until the guard expires. */
 public interface Watchdog {
 
     /** See {@link GuardClient#arm}. */
