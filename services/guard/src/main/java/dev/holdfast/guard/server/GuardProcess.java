@@ -1,6 +1,7 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.guard.Endpoint;
+import dev.holdfast.guard.RunsAlready;
 import dev.holdfast.guard.watchdog.DeviceFeeder;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.SystemClock;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CountDownLatch;
 
@@ -35,9 +35,9 @@ public final class GuardProcess {
      * Guards until it is told to end: by a termination signal or the end of {@code supervisor}.
      *
      * @param supervisor a stream that ends when the supervisor does
-     * @throws GuardRunsAlready if another guard holds the run folder
+     * @throws RunsAlready if another guard holds the run folder
      */
-    public void run(InputStream supervisor) throws IOException, GuardRunsAlready {
+    public void run(InputStream supervisor) throws IOException, RunsAlready {
         NativeCalls.leaveSession();
         NativeCalls.becomeSubReaper();
         try (FileChannel file = FileChannel.open(
@@ -46,7 +46,7 @@ public final class GuardProcess {
                         StandardOpenOption.WRITE);
                 FileLock lock = file.tryLock()) {
             if (lock == null) {
-                throw new GuardRunsAlready(settings.runFolder());
+                throw new RunsAlready("guard", settings.runFolder());
             }
             guard(supervisor);
         } finally {
@@ -128,13 +128,6 @@ public final class GuardProcess {
             log.flush();
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** The run folder is another guard's. */
-    public static final class GuardRunsAlready extends Exception {
-        GuardRunsAlready(Path runFolder) {
-            super("another guard runs with " + runFolder);
         }
     }
 }

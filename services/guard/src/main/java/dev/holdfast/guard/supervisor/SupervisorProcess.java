@@ -1,12 +1,12 @@
 package dev.holdfast.guard.supervisor;
 
+import dev.holdfast.guard.RunsAlready;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.host.process.MemoryLock;
 import dev.holdfast.host.process.NativeCalls;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CountDownLatch;
 
@@ -29,9 +29,9 @@ public final class SupervisorProcess {
     /**
      * Supervises until a termination signal's orderly stop is complete, and the process ends.
      *
-     * @throws SupervisorRunsAlready if another supervisor holds the run folder
+     * @throws RunsAlready if another supervisor holds the run folder
      */
-    public void run() throws IOException, InterruptedException, SupervisorRunsAlready {
+    public void run() throws IOException, InterruptedException, RunsAlready {
         NativeCalls.leaveSession();
         try (FileChannel file = FileChannel.open(
                         settings.runFolder().resolve("supervisor.lock"),
@@ -39,7 +39,7 @@ public final class SupervisorProcess {
                         StandardOpenOption.WRITE);
                 FileLock lock = file.tryLock()) {
             if (lock == null) {
-                throw new SupervisorRunsAlready(settings.runFolder());
+                throw new RunsAlready("supervisor", settings.runFolder());
             }
             // Who kills a guard that hangs must not wait for the same disk.
             MemoryLock.take();
@@ -65,13 +65,6 @@ public final class SupervisorProcess {
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** The run folder is another supervisor's. */
-    public static final class SupervisorRunsAlready extends Exception {
-        SupervisorRunsAlready(Path runFolder) {
-            super("another supervisor runs with " + runFolder);
         }
     }
 }

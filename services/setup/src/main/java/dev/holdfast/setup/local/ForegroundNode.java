@@ -7,6 +7,7 @@ import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.guard.RunsAlready;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.guard.supervisor.SupervisorProcess;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
@@ -134,7 +135,7 @@ public final class ForegroundNode {
             log.flush();
         } catch (InvalidConfig unusable) {
             throw Failure.badInput(unusable.getMessage());
-        } catch (IOException | SupervisorProcess.SupervisorRunsAlready failed) {
+        } catch (IOException | RunsAlready failed) {
             throw Failure.failed("node " + config.node() + " cannot be started: " + failed.getMessage(), failed);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
