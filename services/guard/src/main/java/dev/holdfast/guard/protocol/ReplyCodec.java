@@ -3,8 +3,6 @@ package dev.holdfast.guard.protocol;
 import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Replies and news as bytes. A tag is never reused. A new field goes last, where older clients do not read. */
@@ -66,7 +64,7 @@ final class ReplyCodec {
             case 4 -> new Reply.Fed(in.duration());
             case 5 -> new Reply.Started(in.process());
             case 6 -> new Reply.Stopped(in.exit());
-            case 7 -> new Reply.Guests(readGuests(in));
+            case 7 -> new Reply.Guests(in.list(() -> readGuest(in)));
             case 8 -> new Reply.Frozen(in.number());
             case 9 -> new Reply.Status(readStatus(in));
             case 10 -> new Reply.Expiring(in.incarnation(), in.constant(Lapse.values()), in.text());
@@ -80,7 +78,7 @@ final class ReplyCodec {
             case 15 -> new Reply.Running(in.numbers(), in.remaining() > 0 ? in.rolesOrNull() : null);
             case 16 -> new Reply.PresentChanged(in.presentOrNull());
             case 17 -> new Reply.GuestsToEnd(in.incarnation(), in.text());
-            case 18 -> new Reply.Device(readDevice(in));
+            case 18 -> new Reply.Device(new WatchdogDevice(in.text(), in.list(in::duration)));
             default -> throw new IllegalArgumentException("unknown reply " + tag);
         };
     }
@@ -98,33 +96,20 @@ final class ReplyCodec {
         }
     }
 
-    private static List<GuestView> readGuests(WireIn in) {
-        List<GuestView> guests = new ArrayList<>();
-        for (int left = in.count(); left > 0; left--) {
-            guests.add(new GuestView(
-                    in.text(),
-                    in.longNumber(),
-                    in.incarnation(),
-                    in.constant(GuestView.Phase.values()),
-                    in.processOrNull(),
-                    in.processes(),
-                    in.duration()));
-        }
-        return guests;
+    private static GuestView readGuest(WireIn in) {
+        return new GuestView(
+                in.text(),
+                in.longNumber(),
+                in.incarnation(),
+                in.constant(GuestView.Phase.values()),
+                in.processOrNull(),
+                in.processes(),
+                in.duration());
     }
 
     private static void writeDevice(WatchdogDevice device, WireOut out) {
         out.text(device.name()).number(device.timeouts().size());
         device.timeouts().forEach(out::duration);
-    }
-
-    private static WatchdogDevice readDevice(WireIn in) {
-        String name = in.text();
-        List<Duration> timeouts = new ArrayList<>();
-        for (int left = in.count(); left > 0; left--) {
-            timeouts.add(in.duration());
-        }
-        return new WatchdogDevice(name, timeouts);
     }
 
     private static void writeStatus(GuardStatus status, WireOut out) {

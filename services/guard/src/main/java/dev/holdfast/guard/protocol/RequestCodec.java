@@ -100,8 +100,8 @@ final class RequestCodec {
                 in.text(),
                 in.longNumber(),
                 in.incarnation(),
-                in.texts(),
-                in.textMap(),
+                in.list(in::text),
+                in.map(in::text),
                 Path.of(in.text()),
                 Path.of(in.text()),
                 in.addressOrNull());

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Takes fields off a frame in the order {@link WireOut} put them there. Reading past the end throws
@@ -60,19 +61,19 @@ final class WireIn {
         return flag() ? text() : null;
     }
 
-    List<String> texts() {
-        List<String> values = new ArrayList<>();
+    <T> List<T> list(Supplier<T> element) {
+        List<T> values = new ArrayList<>();
         for (int left = count(); left > 0; left--) {
-            values.add(text());
+            values.add(element.get());
         }
         return values;
     }
 
-    Map<String, String> textMap() {
-        Map<String, String> values = new HashMap<>();
+    <T> Map<String, T> map(Supplier<T> value) {
+        Map<String, T> values = new HashMap<>();
         for (int left = count(); left > 0; left--) {
             String key = text();
-            values.put(key, text());
+            values.put(key, value.get());
         }
         return values;
     }
@@ -82,12 +83,7 @@ final class WireIn {
     }
 
     Map<String, Long> numbers() {
-        Map<String, Long> values = new HashMap<>();
-        for (int left = count(); left > 0; left--) {
-            String key = text();
-            values.put(key, longNumber());
-        }
-        return values;
+        return map(this::longNumber);
     }
 
     private ClockReading clocks() {
@@ -123,11 +119,7 @@ final class WireIn {
     }
 
     List<ProcessIdentity> processes() {
-        List<ProcessIdentity> values = new ArrayList<>();
-        for (int left = count(); left > 0; left--) {
-            values.add(process());
-        }
-        return values;
+        return list(this::process);
     }
 
     GuestAddress addressOrNull() {
@@ -135,16 +127,7 @@ final class WireIn {
     }
 
     Account accountOrNull() {
-        if (!flag()) {
-            return null;
-        }
-        long user = longNumber();
-        long group = longNumber();
-        List<Long> groups = new ArrayList<>();
-        for (int left = count(); left > 0; left--) {
-            groups.add(longNumber());
-        }
-        return new Account(user, group, groups);
+        return flag() ? new Account(longNumber(), longNumber(), list(this::longNumber)) : null;
     }
 
     ResourceLimits limitsOrNull() {
@@ -155,11 +138,7 @@ final class WireIn {
     }
 
     List<Tap> taps() {
-        List<Tap> values = new ArrayList<>();
-        for (int left = count(); left > 0; left--) {
-            values.add(new Tap(text(), text(), longNumber()));
-        }
-        return values;
+        return list(() -> new Tap(text(), text(), longNumber()));
     }
 
     NodeRoles rolesOrNull() {
@@ -179,7 +158,7 @@ final class WireIn {
     }
 
     /** A number of elements, each of at least one byte. */
-    int count() {
+    private int count() {
         int count = number();
         if (count < 0 || count > bytes.remaining()) {
             throw new BufferUnderflowException();

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.BiConsumer;
 
-/** One client's socket, never waited for. */
-final class Connection implements Peer {
+/** One client's socket, never waited for. Used by the guard's thread only. */
+final class Connection {
 
     private static final int FIRST_BUFFER_BYTES = 1024;
     /** A client that lets more than this pile up is stopped or hangs, and is disconnected. */
@@ -34,18 +34,16 @@ final class Connection implements Peer {
         this.key = key;
     }
 
-    @Override
-    public ProcessIdentity process() {
+    /** Who it said it is; null until it has said hello. */
+    ProcessIdentity process() {
         return process;
     }
 
-    @Override
-    public String role() {
+    String role() {
         return role;
     }
 
-    @Override
-    public void greeted(String newRole, ProcessIdentity newProcess) {
+    void greeted(String newRole, ProcessIdentity newProcess) {
         role = newRole;
         process = newProcess;
     }
@@ -55,8 +53,8 @@ final class Connection implements Peer {
         return broken;
     }
 
-    @Override
-    public void send(long id, Reply reply) {
+    /** Queues a frame; never blocks. A client that does not read is disconnected. */
+    void send(long id, Reply reply) {
         if (broken) {
             return;
         }

@@ -48,7 +48,7 @@ final class Guard {
     /** Read by the launcher's thread. */
     private volatile Watch watch;
 
-    private Peer armedBy;
+    private Connection armedBy;
 
     /** That of the last feed that was accepted. */
     private TimeLeft lease;
@@ -93,7 +93,7 @@ final class Guard {
         return ending && sweep == null;
     }
 
-    void handle(Peer peer, long id, Request request) {
+    void handle(Connection peer, long id, Request request) {
         Duration now = clock.now();
         expireIfDue(now);
         Asker asker = reply -> peer.send(id, reply);
@@ -140,7 +140,7 @@ final class Guard {
     }
 
     /** A connection ended, for whatever reason. */
-    void closed(Peer peer) {
+    void closed(Connection peer) {
         if (peer == armedBy && watch instanceof Watch.Armed armed) {
             expire(armed, Lapse.CONNECTION_CLOSED, () -> "the connection of " + peer.role() + " ended", clock.now());
         }
@@ -189,7 +189,7 @@ final class Guard {
         return one.compareTo(other) <= 0 ? one : other;
     }
 
-    private void greet(Peer peer, Request.Hello hello, Asker asker) {
+    private void greet(Connection peer, Request.Hello hello, Asker asker) {
         if (hello.version() != Frames.VERSION) {
             asker.refuse(
                     Refusal.INVALID, "version: the guard speaks " + Frames.VERSION + ", not " + hello.version());
@@ -214,7 +214,7 @@ final class Guard {
         }
     }
 
-    private void testDevice(Peer peer, Request.TestDevice test, Asker asker, Duration now) {
+    private void testDevice(Connection peer, Request.TestDevice test, Asker asker, Duration now) {
         Watch.Step.Denied denied = watch.startDenied(test.incarnation(), now);
         if (denied != null) {
             asker.refuse(denied.reason(), denied.detail());
@@ -237,7 +237,7 @@ final class Guard {
         }
     }
 
-    private void begin(Peer peer, Request.Begin begin, Asker asker) {
+    private void begin(Connection peer, Request.Begin begin, Asker asker) {
         if (watch instanceof Watch.Armed armed) {
             asker.refuse(Refusal.ALREADY_ARMED, "incarnation " + armed.incarnation() + " is armed");
             return;
@@ -246,7 +246,7 @@ final class Guard {
         asker.answer(new Reply.Done());
     }
 
-    private void arm(Peer peer, Request.Arm arm, Asker asker, Duration now) {
+    private void arm(Connection peer, Request.Arm arm, Asker asker, Duration now) {
         if (ending) {
             asker.refuse(Refusal.GUARD_ENDING, "the guard is shutting down");
             return;
@@ -275,7 +275,7 @@ final class Guard {
         take(step, arm.lease(), asker, now);
     }
 
-    private void feed(Peer peer, Request.Feed feed, Asker asker, Duration now) {
+    private void feed(Connection peer, Request.Feed feed, Asker asker, Duration now) {
         if (watch instanceof Watch.Armed && peer != armedBy) {
             refuseOtherConnection(asker);
             return;
@@ -334,7 +334,7 @@ final class Guard {
         }
     }
 
-    private void giveUp(Peer peer, Request.GiveUp giveUp, Asker asker, Duration now) {
+    private void giveUp(Connection peer, Request.GiveUp giveUp, Asker asker, Duration now) {
         Watch.Step.Denied denied = watch.startDenied(giveUp.incarnation(), now);
         if (denied != null) {
             // One that was never armed is over with that.
@@ -360,7 +360,7 @@ final class Guard {
         }
     }
 
-    private void disarm(Peer peer, Incarnation incarnation, Asker asker) {
+    private void disarm(Connection peer, Incarnation incarnation, Asker asker) {
         Watch.Step.Denied denied = watch.startDenied(incarnation, clock.now());
         if (denied != null) {
             asker.refuse(denied.reason(), denied.detail());

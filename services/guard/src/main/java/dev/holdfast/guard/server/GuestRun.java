@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * One run of one guest, from the accepted start to the proven death. Used by the guard's thread, but for the two methods of the
- * launcher.
+ * One run of one guest, from the accepted start to the proven death. Used by the guard's thread, but for its final fields and the
+ * two methods of the launcher.
  */
 final class GuestRun {
 

@@ -77,7 +77,7 @@ final class GuestTable {
         AddressHold network = taps.with(order.taps(), addresses.of(order.address()));
         GuestRun run = new GuestRun(order, network, groups.of(order), asker, now, news);
         runs.put(order.guest(), run);
-        launcher.launch(order, run.address(), run.group(), permitted, new Reports(run));
+        launcher.launch(run, permitted, new Reports(run));
     }
 
     void stop(Request.Stop stop, Asker asker, Duration now) {
@@ -198,16 +198,6 @@ final class GuestTable {
 
         Reports(GuestRun run) {
             this.run = run;
-        }
-
-        @Override
-        public boolean begins() {
-            return run.beginLaunch();
-        }
-
-        @Override
-        public void forks() {
-            run.forks();
         }
 
         @Override

@@ -7,7 +7,7 @@ import java.time.Duration;
 /** The leading roles of this node, as its broker and its quorum service have named them, for its heartbeats. */
 final class HeldRoles {
 
-    private record Named(Peer by, NodeRoles roles, Duration at) {
+    private record Named(Connection by, NodeRoles roles, Duration at) {
         boolean counts(Duration now) {
             return roles != null && now.minus(at).compareTo(Request.HoldRoles.COUNT_FOR) < 0;
         }
@@ -18,7 +18,7 @@ final class HeldRoles {
     private Named broker = NOTHING;
     private Named quorum = NOTHING;
 
-    void name(Peer peer, NodeRoles roles, Duration now) {
+    void name(Connection peer, NodeRoles roles, Duration now) {
         if (peer.role().equals("broker")) {
             broker = new Named(peer, roles, now);
         } else if (peer.role().equals("quorum")) {
@@ -26,7 +26,7 @@ final class HeldRoles {
         }
     }
 
-    void closed(Peer peer) {
+    void closed(Connection peer) {
         broker = broker.by() == peer ? NOTHING : broker;
         quorum = quorum.by() == peer ? NOTHING : quorum;
     }

@@ -68,13 +68,8 @@ final class Launcher {
      * Adds the guest's address and starts it, unless {@code permitted} has become false by the time it is its turn.
      * The address is there before the guest looks for it; without it, nothing is started.
      */
-    void launch(
-            StartOrder order,
-            AddressHold address,
-            GuestGroups.Group group,
-            Predicate<StartOrder> permitted,
-            Outcome outcome) {
-        Launch launch = new Launch(order, address, group, permitted, outcome);
+    void launch(GuestRun run, Predicate<StartOrder> permitted, Outcome outcome) {
+        Launch launch = new Launch(run, permitted, outcome);
         try {
             looks.execute(() -> look(launch));
         } catch (RejectedExecutionException allHang) {
@@ -83,16 +78,16 @@ final class Launcher {
     }
 
     private void look(Launch launch) {
-        String impossible = impossible(launch.order());
+        String impossible = impossible(launch.run().order());
         if (impossible != null) {
             refuse(launch, impossible);
-        } else if (launch.outcome().begins()) {
+        } else if (launch.run().beginLaunch()) {
             launches.add(launch);
         }
     }
 
     private static void refuse(Launch launch, String why) {
-        if (launch.outcome().begins()) {
+        if (launch.run().beginLaunch()) {
             launch.outcome().failed(Refusal.INVALID, why);
         }
     }
@@ -112,22 +107,22 @@ final class Launcher {
             return;
         }
         try {
-            launch.address().take();
+            launch.run().address().take();
         } catch (IOException cannot) {
             launch.outcome().failed(Refusal.NO_ADDRESS, cannot.getMessage());
             return;
         }
-        String group = launch.group().make().map(Path::toString).orElse("");
+        String group = launch.run().group().make().map(Path::toString).orElse("");
         // That took time.
         if (!isPermitted(launch)) {
             return;
         }
-        logs.add(launch.order().log());
+        logs.add(launch.run().order().log());
         children.launching();
-        launch.outcome().forks();
+        launch.run().forks();
         Process process;
         try {
-            process = builder(launch.order(), group).start();
+            process = builder(launch.run().order(), group).start();
         } catch (IOException | IllegalArgumentException cannot) {
             children.launchFailed();
             launch.outcome().failed(Refusal.LAUNCH_FAILED, cannot.getMessage());
@@ -139,7 +134,7 @@ final class Launcher {
         children.launched(pid);
         launch.outcome().started(identity);
         Thread.ofPlatform()
-                .name("guest-" + launch.order().guest())
+                .name("guest-" + launch.run().order().guest())
                 .daemon()
                 .start(() -> awaitEnd(process, launch.outcome()));
     }
@@ -168,7 +163,7 @@ final class Launcher {
     }
 
     private static boolean isPermitted(Launch launch) {
-        boolean permitted = launch.permitted().test(launch.order());
+        boolean permitted = launch.permitted().test(launch.run().order());
         if (!permitted) {
             launch.outcome()
                     .failed(Refusal.LAUNCH_FAILED, "the guard expired or began to shut down before it could start");
@@ -213,12 +208,6 @@ final class Launcher {
     /** Told on the launcher's threads. */
     interface Outcome {
 
-        /** All is there for a start: whether it is still wanted. If not, nothing more is told. */
-        boolean begins();
-
-        /** From now on there may be a process of it that nobody knows yet. */
-        void forks();
-
         void started(ProcessIdentity process);
 
         void failed(Refusal reason, String why);
@@ -226,10 +215,5 @@ final class Launcher {
         void ended(Exit exit);
     }
 
-    private record Launch(
-            StartOrder order,
-            AddressHold address,
-            GuestGroups.Group group,
-            Predicate<StartOrder> permitted,
-            Outcome outcome) {}
+    private record Launch(GuestRun run, Predicate<StartOrder> permitted, Outcome outcome) {}
 }

@@ -19,7 +19,7 @@ final class Presence {
 
     private final Consumer<Reply.News> news;
     private PresentIncarnation present;
-    private Peer beganBy;
+    private Connection beganBy;
     private Map<String, Long> running = Map.of();
     /** Who waits for the end of all guests; null while nobody has asked for it. */
     private Asker ending;
@@ -36,7 +36,7 @@ final class Presence {
         return running;
     }
 
-    void begin(Peer peer, PresentIncarnation next) {
+    void begin(Connection peer, PresentIncarnation next) {
         beganBy = peer;
         change(next);
     }
@@ -49,7 +49,7 @@ final class Presence {
     }
 
     /** A connection ended: with the one that began it an incarnation is over. */
-    void closed(Peer peer) {
+    void closed(Connection peer) {
         if (peer == beganBy && present != null) {
             change(null);
         } else if (ending != null && ENDS_GUESTS.equals(peer.role())) {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * A process that is to run: the guard or the node's. Started from the supervisor's one permanent thread, because the
@@ -20,6 +19,7 @@ final class Kept {
 
     private final String name;
     private final List<String> command;
+    private final String machine;
     private final Path logFolder;
     private final PidFile pidFile;
     private final ChildWatch children;
@@ -34,11 +34,12 @@ final class Kept {
     Kept(String name, List<String> command, SupervisorSettings settings, ChildWatch children, Log log) {
         this.name = name;
         this.command = command;
+        this.machine = settings.machine();
         this.logFolder = settings.logFolder();
         this.pidFile = new PidFile(settings.runFolder(), name);
         this.children = children;
         this.log = log;
-        this.orphans = new Orphans(settings.machine());
+        this.orphans = new Orphans(machine);
     }
 
     /** Null while it does not run. */
@@ -61,7 +62,7 @@ final class Kept {
     }
 
     /** Starts it; a failure counts as an end at once. */
-    void start(Consumer<Kept> ended, String machine) {
+    void start(Runnable ended) {
         startedNanos = System.nanoTime();
         children.launching();
         try {
@@ -69,7 +70,7 @@ final class Kept {
         } catch (IOException cannot) {
             children.launchFailed();
             log.say(name + " cannot be started: " + cannot.getMessage());
-            down(machine);
+            down();
             return;
         }
         int pid = (int) process.pid();
@@ -81,12 +82,12 @@ final class Kept {
     }
 
     /** To be called on the supervisor's thread when it has ended. */
-    void ended(String machine) {
+    void ended() {
         log.say(name + " (" + identity + ") ended with status " + process.exitValue());
-        down(machine);
+        down();
     }
 
-    private void down(String machine) {
+    private void down() {
         Duration wait = backOff.after(Duration.ofNanos(System.nanoTime() - startedNanos));
         startNotBeforeNanos = System.nanoTime() + wait.toNanos();
         process = null;
@@ -134,12 +135,12 @@ final class Kept {
         }
     }
 
-    private void awaitEnd(Process running, Consumer<Kept> ended) {
+    private void awaitEnd(Process running, Runnable ended) {
         Thread.ofPlatform().name("await-" + name).daemon().start(() -> {
             try {
                 running.waitFor();
                 children.ended((int) running.pid());
-                ended.accept(this);
+                ended.run();
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
             }

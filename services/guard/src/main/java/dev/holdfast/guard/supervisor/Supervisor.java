@@ -122,7 +122,7 @@ final class Supervisor {
             if (kept.orphans().killed() > 0) {
                 log.say("killed " + kept.orphans().killed() + " processes that were left behind");
             }
-            kept.start(ended -> events.add(() -> ended.ended(settings.machine())), settings.machine());
+            kept.start(() -> events.add(kept::ended));
         }
     }
 
