@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -20,38 +19,21 @@ public final class RecordEncoder {
     private final Codecs codecs;
     private final String source;
     private final InstantSource clock;
-    private final Supplier<String> eventIds;
     private final Optional<RecordSigner> signer;
 
-    /**
-     * @param clock wall clock, for the header {@code ce_time} alone
-     * @param eventIds makes an id for each record, unique for this source
-     */
-    public RecordEncoder(Codecs codecs, Source source, InstantSource clock, Supplier<String> eventIds) {
-        this(codecs, source, clock, eventIds, Optional.empty());
-    }
-
-    /** With random UUIDs as event ids. */
+    /** One that signs nothing. */
     public RecordEncoder(Codecs codecs, Source source, InstantSource clock) {
         this(codecs, source, clock, Optional.empty());
     }
 
     /**
-     * With random UUIDs as event ids.
-     *
+     * @param clock wall clock, for the header {@code ce_time} alone
      * @param signer signs what is signed, in the name of the node that writes; empty in a cluster without keys
      */
     public RecordEncoder(Codecs codecs, Source source, InstantSource clock, Optional<RecordSigner> signer) {
-        this(codecs, source, clock, () -> UUID.randomUUID().toString(), signer);
-    }
-
-    private RecordEncoder(
-            Codecs codecs, Source source, InstantSource clock, Supplier<String> eventIds,
-            Optional<RecordSigner> signer) {
         this.codecs = codecs;
         this.source = source.toString();
         this.clock = clock;
-        this.eventIds = eventIds;
         this.signer = signer;
     }
 
@@ -85,9 +67,9 @@ public final class RecordEncoder {
         return codecs.of(topic).encode(body);
     }
 
-    /** The headers alone. */
+    /** The headers alone, with a random UUID as the event id. */
     public Headers headers(String key, Record body) {
-        return headers(eventIds.get(), key, body);
+        return headers(UUID.randomUUID().toString(), key, body);
     }
 
     /**

@@ -48,13 +48,4 @@ public final class TopicWriter<T> {
             return false;
         }
     }
-
-    /**
-     * Removes what the key names.
-     *
-     * @throws IllegalArgumentException if removing means nothing on that topic
-     */
-    public Future<RecordMetadata> remove(String key) {
-        return producer.send(encoder.tombstone(topic, key));
-    }
 }

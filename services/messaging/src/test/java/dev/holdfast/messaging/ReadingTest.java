@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -37,7 +38,7 @@ class ReadingTest {
 
     private final RecordDecoder decoder = new RecordDecoder(CODECS);
     private final RecordEncoder encoder =
-            new RecordEncoder(CODECS, new Source("demo", "a", "heartbeat"), InstantSource.fixed(NOON), () -> "id-1");
+            new RecordEncoder(CODECS, new Source("demo", "a", "heartbeat"), InstantSource.fixed(NOON));
 
     private static Heartbeat beat() {
         return new Heartbeat(
@@ -60,15 +61,16 @@ class ReadingTest {
         ProducerRecord<byte[], byte[]> record = encoder.record(BEATS, "a", beat());
         Received received = decoder.decode(
                 new Origin(BEATS.name(), 0, 42, NOON), record.key(), record.value(), record.headers());
+        UUID id = UUID.fromString(new String(record.headers().lastHeader("ce_id").value(), StandardCharsets.UTF_8));
         assertThat(received).isEqualTo(new Received.Message(
                 new Origin("node.heartbeats", 0, 42, NOON), "a", "a/2.1 heartbeat 7 running [db]", beat(),
                 Optional.of(new CloudEvent(
-                        "id-1", "dev.holdfast.Heartbeat", "/holdfast/demo/a/heartbeat", NOON, "a"))));
+                        id.toString(), "dev.holdfast.Heartbeat", "/holdfast/demo/a/heartbeat", NOON, "a"))));
     }
 
     @Test
     void headersAreCloudEventsInBinaryMode() {
-        Headers headers = encoder.headers("a", beat());
+        Headers headers = encoder.headers("id-1", "a", beat());
         assertThat(headers.toArray()).extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
                 .containsExactly(
                         "ce_specversion=1.0", "ce_id=id-1", "ce_type=dev.holdfast.Heartbeat",

@@ -73,7 +73,7 @@ class WritingTest {
 
     @Test
     void nothingIsRemovedFromATopicWithoutRemovals() {
-        assertThatThrownBy(() -> new TopicWriter<FenceReport>(REPORTS, producer, encoder).remove("a"))
+        assertThatThrownBy(() -> producer.send(encoder.tombstone(REPORTS, "a")))
                 .hasMessage("topic fence.reports has no removals; key a");
         assertThat(producer.history()).isEmpty();
     }

@@ -32,7 +32,7 @@ public final class Processes implements AutoCloseable {
     /** Starts a node without services and returns at once. */
     public Process startBroker(String name) throws IOException {
         List<String> command = new ArrayList<>(
-                new NodeCommandLine(JavaProgram.ofThisProcess(), folder.node(name)).prepare());
+                new NodeCommandLine(JavaProgram.ofThisProcess(), folder.node(name)).prepare(List.of()));
         command.set(command.indexOf(NodeMain.class.getName()), BrokerOnlyMain.class.getName());
         Files.deleteIfExists(output(name));
         return start(command, output(name));

@@ -29,13 +29,9 @@ public record NodeCommandLine(JavaProgram program, NodeFolder folder) {
     /**
      * Writes the hosts file, which follows the cluster's present network, and builds the arguments.
      *
+     * @param services names of those that are to run in this process; none means all
      * @throws dev.holdfast.cluster.config.InvalidConfig if node.yaml is unusable
      */
-    public List<String> prepare() throws IOException {
-        return prepare(List.of());
-    }
-
-    /** @param services names of those that are to run in this process; none means all */
     public List<String> prepare(Collection<String> services) throws IOException {
         Files.createDirectories(folder.run());
         Files.createDirectories(folder.logs());

@@ -1,11 +1,16 @@
 package dev.holdfast.node.broker;
 
+import static org.apache.kafka.common.internals.Topic.GROUP_METADATA_TOPIC_NAME;
+import static org.apache.kafka.common.internals.Topic.TRANSACTION_STATE_TOPIC_NAME;
+
 import dev.holdfast.messaging.ClusterTopics;
+import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -13,12 +18,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * Makes every topic of a new cluster, Kafka's own included, and checks those that exist. Safe to repeat.
@@ -54,14 +61,14 @@ public final class TopicSetup {
         until(deadline, "all " + nodes + " brokers", () -> brokers() >= nodes);
         ClusterTopics topics = new ClusterTopics(admin);
         until(deadline, "the topics of the catalogue", () -> topics.createMissing() != null);
-        until(deadline, Topic.GROUP_METADATA_TOPIC_NAME, this::askGroupCoordinator);
-        until(deadline, Topic.TRANSACTION_STATE_TOPIC_NAME, this::askTransactionCoordinator);
+        until(deadline, GROUP_METADATA_TOPIC_NAME, this::askGroupCoordinator);
+        until(deadline, TRANSACTION_STATE_TOPIC_NAME, this::askTransactionCoordinator);
         // Asked again each time: what a controller called existing may be gone with it if it fell before a majority knew.
         until(deadline, "all replicas in sync", () -> topics.createMissing().isEmpty() && allInSync());
         // Another broker may answer now, which has not learned of the topics yet.
         List<String> differences = new ArrayList<>();
         until(deadline, "the settings of the topics", () -> {
-            differences.addAll(topics.differences());
+            differences.addAll(differences());
             return true;
         });
         return differences;
@@ -103,8 +110,8 @@ public final class TopicSetup {
     }
 
     private static List<String> topicNames() {
-        return Stream.concat(TopicCatalogue.ALL.stream().map(dev.holdfast.schemas.Topic::name),
-                Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)).toList();
+        return Stream.concat(TopicCatalogue.ALL.stream().map(Topic::name),
+                Stream.of(GROUP_METADATA_TOPIC_NAME, TRANSACTION_STATE_TOPIC_NAME)).toList();
     }
 
     private static void until(long deadline, String what, Callable<Boolean> condition)
@@ -129,5 +136,57 @@ public final class TopicSetup {
         }
         throw new TimeoutException("still waiting for " + what
                 + last.map(failed -> " (" + failed.getCause().getMessage() + ")").orElse(""));
+    }
+
+    /**
+     * What differs from the catalogue, one sentence each, for example
+     * {@code node.heartbeats: flush.messages is 9223372036854775807, expected 1}; empty if nothing does.
+     *
+     * @throws ExecutionException with Kafka's reason, as if a topic is missing
+     */
+    private List<String> differences() throws ExecutionException, InterruptedException {
+        List<String> found = new ArrayList<>();
+        List<String> names = TopicCatalogue.ALL.stream().map(Topic::name).toList();
+        Map<String, TopicDescription> shapes = admin.describeTopics(names).allTopicNames().get();
+        Map<ConfigResource, Config> configs = admin.describeConfigs(names.stream()
+                        .map(TopicSetup::resource)
+                        .toList())
+                .all()
+                .get();
+        for (Topic topic : TopicCatalogue.ALL) {
+            differencesInShape(topic, shapes.get(topic.name()), found);
+            differencesInSettings(topic, configs.get(resource(topic.name())), found);
+        }
+        return found;
+    }
+
+    private static void differencesInShape(Topic topic, TopicDescription shape, List<String> found) {
+        if (shape.partitions().size() != Topic.PARTITIONS) {
+            found.add(topic + ": has " + shape.partitions().size() + " partitions, expected "
+                    + Topic.PARTITIONS);
+        }
+        int replicas = shape.partitions().getFirst().replicas().size();
+        // More voters keep more copies.
+        if (replicas < Topic.REPLICAS) {
+            found.add(topic + ": has " + replicas + " replicas, expected " + Topic.REPLICAS);
+        }
+    }
+
+    private static void differencesInSettings(Topic topic, Config config, List<String> found) {
+        topic.settings().forEach((name, wanted) -> {
+            String actual = config.get(name) == null ? "not set" : config.get(name).value();
+            if (!wanted.equals(actual) && !isOfMoreVoters(name, wanted, actual)) {
+                found.add(topic + ": " + name + " is " + actual + ", expected " + wanted);
+            }
+        });
+    }
+
+    private static boolean isOfMoreVoters(String setting, String wanted, String actual) {
+        return setting.equals(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG) && actual.matches("[0-9]{1,9}")
+                && Integer.parseInt(actual) > Integer.parseInt(wanted);
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 }

@@ -78,7 +78,7 @@ class UpdatedJavaTest {
     void theNodeStillStartsItsTools() throws Exception {
         LocalCluster.create(data, Blueprint.of(3, "default"));
         JavaProgram program = new JavaProgram(java.resolve("bin/java"), "none");
-        List<String> node = new NodeCommandLine(program, new ClusterFolder(data).node("a")).prepare();
+        List<String> node = new NodeCommandLine(program, new ClusterFolder(data).node("a")).prepare(List.of());
         List<String> command = new ArrayList<>(node.subList(0, node.indexOf("-cp")));
         command.addAll(List.of("-cp", classes(), StartsProcess.class.getName()));
 
