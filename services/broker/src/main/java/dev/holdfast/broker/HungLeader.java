@@ -24,9 +24,6 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.Re
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
-import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
@@ -153,8 +150,7 @@ final class HungLeader {
         LOG.warn("broker {} has written nothing for too long, so its disk may hang: moving {} partitions to another leader",
                 leader, orders.size());
         try {
-            ControllerRequestContext context = new ControllerRequestContext(new RequestHeaderData(), KafkaPrincipal.ANONYMOUS,
-                    ControllerRequestContext.requestTimeoutMsToDeadlineNs(Time.SYSTEM, ANSWERS_WITHIN_MILLIS));
+            ControllerRequestContext context = OwnRequest.toController(ANSWERS_WITHIN_MILLIS);
             controller.controller().alterPartitionReassignments(context, preferences(orders))
                     .get(ANSWERS_WITHIN_MILLIS, TimeUnit.MILLISECONDS);
             controller.controller().electLeaders(context, elections(orders.keySet()))

@@ -1,6 +1,7 @@
 package dev.holdfast.broker;
 
 import java.net.InetAddress;
+import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -8,6 +9,8 @@ import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.controller.ControllerRequestContext;
 
 /** A request to a part of Kafka in this process. It passes no socket and no authorizer. */
 final class OwnRequest {
@@ -25,5 +28,13 @@ final class OwnRequest {
                 SecurityProtocol.PLAINTEXT,
                 ClientInformation.EMPTY,
                 false);
+    }
+
+    /** Of one that the controller gives up after that time. */
+    static ControllerRequestContext toController(int withinMillis) {
+        return new ControllerRequestContext(
+                new RequestHeaderData(),
+                KafkaPrincipal.ANONYMOUS,
+                ControllerRequestContext.requestTimeoutMsToDeadlineNs(Time.SYSTEM, withinMillis));
     }
 }

@@ -9,11 +9,9 @@ import kafka.server.ControllerServer;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
-import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.metadata.BrokerRegistration;
@@ -99,10 +97,7 @@ final class SilentController {
     }
 
     private void fence(BrokerRegistration broker) throws ExecutionException, InterruptedException, TimeoutException {
-        ControllerRequestContext context = new ControllerRequestContext(
-                new RequestHeaderData(),
-                KafkaPrincipal.ANONYMOUS,
-                ControllerRequestContext.requestTimeoutMsToDeadlineNs(Time.SYSTEM, ANSWERS_WITHIN_MILLIS));
+        ControllerRequestContext context = OwnRequest.toController(ANSWERS_WITHIN_MILLIS);
         BrokerHeartbeatRequestData asking = new BrokerHeartbeatRequestData()
                 .setBrokerId(broker.id())
                 .setBrokerEpoch(broker.epoch())

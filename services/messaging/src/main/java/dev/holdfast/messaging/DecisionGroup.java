@@ -1,6 +1,16 @@
 package dev.holdfast.messaging;
 
-/** The names under which the decision maker is known to the brokers. */
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListStreamsGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+
+/** The decision maker as the brokers know it. */
 public final class DecisionGroup {
 
     /** The application id of Kafka Streams. It names the group, and begins each transactional id. */
@@ -11,5 +21,23 @@ public final class DecisionGroup {
     /** Whether the member of the group with that client id runs on that node. Kafka Streams names it after its thread. */
     public static boolean isMemberOf(String node, String clientId) {
         return clientId.startsWith(node + "-streams-StreamThread-");
+    }
+
+    /** The positions that the group has; none if there is no group. */
+    public static Map<TopicPartition, OffsetAndMetadata> positions(Admin admin)
+            throws ExecutionException, InterruptedException {
+        try {
+            Map<TopicPartition, OffsetAndMetadata> positions =
+                    new HashMap<>(admin.listStreamsGroupOffsets(Map.of(APPLICATION, new ListStreamsGroupOffsetsSpec()))
+                            .partitionsToOffsetAndMetadata(APPLICATION)
+                            .get());
+            positions.values().removeIf(Objects::isNull);
+            return positions;
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof GroupIdNotFoundException) {
+                return Map.of();
+            }
+            throw failed;
+        }
     }
 }

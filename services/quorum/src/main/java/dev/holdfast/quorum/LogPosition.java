@@ -1,19 +1,17 @@
 package dev.holdfast.quorum;
 
+import dev.holdfast.messaging.DecisionGroup;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListStreamsGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,7 @@ final class LogPosition {
      */
     void ensure() throws ExecutionException, InterruptedException {
         // The position first: a member that is at work goes on meanwhile, and would seem to be beyond an older end.
-        Map<TopicPartition, OffsetAndMetadata> positions = committed();
+        Map<TopicPartition, OffsetAndMetadata> positions = DecisionGroup.positions(admin);
         ensureInputs(positions.keySet());
         OffsetAndMetadata committed = positions.get(LOG_PARTITION);
         long start = offset(LOG_PARTITION, OffsetSpec.earliest());
@@ -63,7 +61,7 @@ final class LogPosition {
                     LOG_PARTITION.topic(), committed == null ? "missing" : committed.offset(), start, end, start);
         }
         admin.alterStreamsGroupOffsets(
-                QuorumSettings.APPLICATION, Map.of(LOG_PARTITION, new OffsetAndMetadata(start))).all().get();
+                DecisionGroup.APPLICATION, Map.of(LOG_PARTITION, new OffsetAndMetadata(start))).all().get();
     }
 
     private void ensureInputs(Set<TopicPartition> known) throws ExecutionException, InterruptedException {
@@ -83,27 +81,11 @@ final class LogPosition {
         }
         if (!next.isEmpty()) {
             LOG.error("positions are missing, reading resumes after the last processed records: {}", next);
-            admin.alterStreamsGroupOffsets(QuorumSettings.APPLICATION, next).all().get();
+            admin.alterStreamsGroupOffsets(DecisionGroup.APPLICATION, next).all().get();
         }
     }
 
     private long offset(TopicPartition partition, OffsetSpec which) throws ExecutionException, InterruptedException {
         return admin.listOffsets(Map.of(partition, which)).partitionResult(partition).get().offset();
-    }
-
-    /** The positions that the group has; none if there is no group. */
-    private Map<TopicPartition, OffsetAndMetadata> committed() throws ExecutionException, InterruptedException {
-        try {
-            Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>(admin.listStreamsGroupOffsets(
-                            Map.of(QuorumSettings.APPLICATION, new ListStreamsGroupOffsetsSpec()))
-                    .partitionsToOffsetAndMetadata(QuorumSettings.APPLICATION).get());
-            positions.values().removeIf(Objects::isNull);
-            return positions;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof GroupIdNotFoundException) {
-                return Map.of();
-            }
-            throw e;
-        }
     }
 }

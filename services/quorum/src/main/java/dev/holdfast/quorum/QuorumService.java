@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -135,7 +136,7 @@ public final class QuorumService implements AutoCloseable {
     }
 
     private void keep() {
-        try (Admin admin = Admin.create(settings.clients().admin("quorum-watch"))) {
+        try (Admin admin = admin("quorum-watch")) {
             while (!closing) {
                 Duration pause = look(admin);
                 await(() -> closing || paused.lasts() && client != null, pause);
@@ -235,19 +236,14 @@ public final class QuorumService implements AutoCloseable {
         }
     }
 
-    /** Something to be awaited. */
-    private interface Goal {
-        boolean isReached();
-    }
-
-    private boolean await(Goal goal, Duration atMost) throws InterruptedException {
+    private boolean await(BooleanSupplier goal, Duration atMost) throws InterruptedException {
         long left = atMost.toNanos();
         lock.lock();
         try {
-            while (!goal.isReached() && left > 0) {
+            while (!goal.getAsBoolean() && left > 0) {
                 left = changed.awaitNanos(left);
             }
-            return goal.isReached();
+            return goal.getAsBoolean();
         } finally {
             lock.unlock();
         }

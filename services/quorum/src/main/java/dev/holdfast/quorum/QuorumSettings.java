@@ -20,9 +20,6 @@ import org.apache.kafka.streams.StreamsConfig;
  */
 public record QuorumSettings(String cluster, String node, ClientSettings clients, Path folder) {
 
-    /** Name of the application, the group, and the beginning of the names of internal topics, in every cluster. */
-    public static final String APPLICATION = DecisionGroup.APPLICATION;
-
     /** How long heartbeats that change nothing may wait for their commit; all else is committed sooner, see {@link Commits}. */
     static final Duration COMMIT_INTERVAL = Duration.ofMillis(1_500);
 
@@ -54,7 +51,7 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
     /** Settings of one Kafka Streams client. */
     Map<String, Object> streams() {
         Map<String, Object> settings = new HashMap<>(clients.streams());
-        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION);
+        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, DecisionGroup.APPLICATION);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());
         settings.put(StreamsConfig.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG, ConstantTimestamp.class);
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, COMMIT_INTERVAL.toMillis());

@@ -1,5 +1,6 @@
 package dev.holdfast.quorum;
 
+import dev.holdfast.messaging.DecisionGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -71,10 +72,10 @@ public final class TaskHandOver {
 
     private static int members(Admin admin) throws InterruptedException {
         try {
-            return admin.describeStreamsGroups(List.of(QuorumSettings.APPLICATION))
+            return admin.describeStreamsGroups(List.of(DecisionGroup.APPLICATION))
                     .all()
                     .get()
-                    .get(QuorumSettings.APPLICATION)
+                    .get(DecisionGroup.APPLICATION)
                     .members()
                     .size();
         } catch (ExecutionException notNow) {

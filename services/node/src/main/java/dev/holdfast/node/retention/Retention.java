@@ -3,9 +3,9 @@ package dev.holdfast.node.retention;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.retention.Kept;
 import dev.holdfast.core.retention.LogClock;
+import dev.holdfast.messaging.DecisionGroup;
 import dev.holdfast.messaging.retention.LogDisk;
 import dev.holdfast.messaging.retention.RetentionBook;
-import dev.holdfast.quorum.QuorumSettings;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
@@ -18,11 +18,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListStreamsGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,15 +107,7 @@ final class Retention {
     /** How far the decision maker has read: what it has not read is never old. */
     private Map<String, Long> decided() throws ExecutionException, InterruptedException {
         Map<String, Long> decided = new HashMap<>();
-        try {
-            admin.listStreamsGroupOffsets(Map.of(QuorumSettings.APPLICATION, new ListStreamsGroupOffsetsSpec()))
-                    .partitionsToOffsetAndMetadata(QuorumSettings.APPLICATION).get()
-                    .forEach((partition, position) -> decided.put(partition.topic(), position == null ? 0 : position.offset()));
-        } catch (ExecutionException failed) {
-            if (!(failed.getCause() instanceof GroupIdNotFoundException)) {
-                throw failed;
-            }
-        }
+        DecisionGroup.positions(admin).forEach((partition, position) -> decided.put(partition.topic(), position.offset()));
         return decided;
     }
 

@@ -2,17 +2,15 @@ package dev.holdfast.quorum.topology;
 
 import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.journal.EntityCodec;
-import org.apache.kafka.streams.processor.api.Processor;
-import org.apache.kafka.streams.processor.api.ProcessorContext;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 
 /** Writes down, after the last stage, what was consumed and decided; what goes out then quotes what was written. */
-final class Journalling implements Processor<String, Step, String, Step> {
+final class Journalling extends ContextualProcessor<String, Step, String, Step> {
 
     private final ValueCodec journal;
     private final EntityCodec entities;
     private final OutputLimits limits;
-    private ProcessorContext<String, Step> context;
 
     Journalling(ValueCodec journal, EntityCodec entities) {
         this.journal = journal;
@@ -21,15 +19,10 @@ final class Journalling implements Processor<String, Step, String, Step> {
     }
 
     @Override
-    public void init(ProcessorContext<String, Step> context) {
-        this.context = context;
-    }
-
-    @Override
     public void process(Record<String, Step> record) {
         Step step = record.value();
         if (step.attempt(() -> write(step))) {
-            context.forward(record);
+            context().forward(record);
         }
     }
 

@@ -5,16 +5,14 @@ import dev.holdfast.schemas.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.streams.processor.api.Processor;
-import org.apache.kafka.streams.processor.api.ProcessorContext;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 
 /** Encodes what a step puts on one topic. */
-final class Publisher implements Processor<String, Step, byte[], byte[]> {
+final class Publisher extends ContextualProcessor<String, Step, byte[], byte[]> {
 
     private final Output output;
     private final RecordEncoder encoder;
-    private ProcessorContext<byte[], byte[]> context;
 
     Publisher(Output output, RecordEncoder encoder) {
         this.output = output;
@@ -22,14 +20,9 @@ final class Publisher implements Processor<String, Step, byte[], byte[]> {
     }
 
     @Override
-    public void init(ProcessorContext<byte[], byte[]> context) {
-        this.context = context;
-    }
-
-    @Override
     public void process(Record<String, Step> record) {
         for (ProducerRecord<byte[], byte[]> encoded : encode(record.value())) {
-            context.forward(new Record<>(encoded.key(), encoded.value(), record.timestamp(), encoded.headers()));
+            context().forward(new Record<>(encoded.key(), encoded.value(), record.timestamp(), encoded.headers()));
         }
     }
 

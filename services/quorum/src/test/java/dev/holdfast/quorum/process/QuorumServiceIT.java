@@ -17,11 +17,11 @@ import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.encoding.journal.JournalHead;
 import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.messaging.DecisionGroup;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.TopicReader;
-import dev.holdfast.quorum.QuorumSettings;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ class QuorumServiceIT {
         services.values().forEach(service -> assertThat(service.ask("pause")).isEqualTo("true"));
         try (Admin admin = Admin.create(patient(clients.admin("test")))) {
             // A member that could not say good-bye in time counts until its session ends.
-            await("an empty group", () -> isDeleted(admin, QuorumSettings.APPLICATION));
+            await("an empty group", () -> isDeleted(admin, DecisionGroup.APPLICATION));
         }
         services.values().forEach(service -> service.ask("resume"));
 
