@@ -8,6 +8,8 @@ import java.time.Duration;
 /** One sentence and one remedy for each thing that can be wrong with a target, whether restic or a request of ours met it. */
 public record TargetTrouble(Target target) {
 
+    private static final String SET_AGAIN = "holdfast backup target set FILE";
+
     public BackupException refused() {
         return of(
                 Kind.UNREACHABLE,
@@ -24,14 +26,14 @@ public record TargetTrouble(Target target) {
     public BackupException loginRefused() {
         return of(
                 Kind.UNREACHABLE,
-                "refuses the login. Correct the user and password in its address, then run: " + setAgain());
+                "refuses the login. Correct the user and password in its address, then run: " + SET_AGAIN);
     }
 
     public BackupException badCertificate() {
         return of(
                 Kind.UNREACHABLE,
                 "shows a certificate that is unknown, expired or made for another name than in " + target.place()
-                        + ". Check it, name it as 'certificate' in the target's file, then run: " + setAgain());
+                        + ". Check it, name it as 'certificate' in the target's file, then run: " + SET_AGAIN);
     }
 
     public BackupException silent(Duration limit) {
@@ -63,12 +65,12 @@ public record TargetTrouble(Target target) {
                 Kind.WRONG_PASSWORD,
                 "has backups that this password does not open (repository " + repository
                         + "). Put the password that they were made with into the target's file, then run: "
-                        + setAgain());
+                        + SET_AGAIN);
     }
 
     public BackupException noRepository(String repository) {
         String anew = repository.equals(Catalogue.NAME)
-                ? "If the target is new, run: " + setAgain()
+                ? "If the target is new, run: " + SET_AGAIN
                 : "If these backups are lost for good, run: holdfast backup target renew " + target + " " + repository;
         return of(
                 Kind.NO_REPOSITORY,
@@ -92,9 +94,5 @@ public record TargetTrouble(Target target) {
     /** The text follows the target's name. */
     public BackupException of(Kind kind, String text) {
         return new BackupException(kind, "Target " + target + " " + text);
-    }
-
-    private String setAgain() {
-        return "holdfast backup target set FILE";
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.backup.thin;
 
+import dev.holdfast.backup.remote.TargetStore;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -28,8 +28,6 @@ record RepositoryFolder(Path path) {
     /** Snapshots, or locks, of one repository. */
     static final int MOST_FILES = 200_000;
 
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
-
     /** Folders whose names begin with an underscore belong to no guest. */
     static List<RepositoryFolder> below(Path served) throws IOException {
         try (Stream<Path> all = Files.list(served)) {
@@ -40,10 +38,6 @@ record RepositoryFolder(Path path) {
                     .map(RepositoryFolder::new)
                     .toList();
         }
-    }
-
-    static boolean isId(String text) {
-        return ID.matcher(text).matches();
     }
 
     String guest() {
@@ -98,7 +92,8 @@ record RepositoryFolder(Path path) {
             return found;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(
-                path.resolve(folder), file -> isId(file.getFileName().toString()))) {
+                path.resolve(folder),
+                file -> TargetStore.IS_ID.test(file.getFileName().toString()))) {
             for (Path file : files) {
                 if (found.size() == MOST_FILES) {
                     throw new IOException(path.resolve(folder) + " holds more than " + MOST_FILES
