@@ -255,6 +255,9 @@ class EmbeddedBrokerIT {
     @Order(5)
     @Tag("release")
     void theSuccessorOfASilencedControllerFencesItsBrokerWhichRejoinsOnceHealed() throws Exception {
+        new TopicSetup(admin, 3).prepare(PATIENCE);
+        awaitMetadata();
+        nodes.awaitFullIsr(admin, TOPIC);
         String controller = nodes.controller(admin);
         int id = new NodeConfig(nodes.config, controller).id();
         nodes.lead(admin, TOPIC, controller);
