@@ -20,7 +20,6 @@ import dev.holdfast.storage.volume.SnapshotOutcome.Taken;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
-import dev.holdfast.storage.volume.Usage;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.volume.VolumeLayout;
 import dev.holdfast.storage.volume.VolumeName;
@@ -271,14 +270,6 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     @Override
-    public void discardPrepared(String guest) throws IOException {
-        withLive(guest, live -> {
-            live.discardPrepared();
-            return null;
-        });
-    }
-
-    @Override
     public void promote(String guest, LiveOrigin origin) throws IOException {
         withLive(guest, live -> {
             live.promote(origin);
@@ -323,11 +314,6 @@ public final class DirectoryDriver implements VolumeDriver {
             volumes.remove(guest);
             return found;
         });
-    }
-
-    @Override
-    public Usage usage(String guest) throws IOException {
-        return UsageCount.of(volume(guest));
     }
 
     private interface LiveWork<T> {

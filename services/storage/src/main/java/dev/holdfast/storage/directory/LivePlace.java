@@ -52,7 +52,7 @@ final class LivePlace {
             return;
         }
         Stored stored = stored(snapshot);
-        discardPrepared();
+        FileTree.delete(layout.prepared());
         Path working = layout.partial("clone");
         FileTree.delete(working);
         Durable.createDirectory(layout.partial());
@@ -62,10 +62,6 @@ final class LivePlace {
         }
         steps.reached(Steps.Step.CLONE_SYNCED);
         Durable.rename(working, Durable.createDirectory(layout.prepared()).resolve(snapshot));
-    }
-
-    void discardPrepared() throws IOException {
-        FileTree.delete(layout.prepared());
     }
 
     void promote(LiveOrigin origin) throws IOException {

@@ -60,19 +60,6 @@ final class SnapshotStore {
         return SnapshotName.isValid(id) ? folder(id).filter(folder -> summary(folder).isPresent()) : Optional.empty();
     }
 
-    /** Names of directories that look like snapshots and cannot be read as such. */
-    List<String> damaged() throws IOException {
-        List<String> damaged = new ArrayList<>();
-        for (Path home : List.of(layout.snapshots(), layout.replicas())) {
-            for (Path folder : folders(home)) {
-                if (open(folder).isEmpty()) {
-                    damaged.add(folder.getFileName().toString());
-                }
-            }
-        }
-        return damaged;
-    }
-
     /** Taken out of sight in one step, so that a half-deleted snapshot never looks complete. */
     void delete(String id) throws IOException {
         Path folder = folder(id).orElseThrow();

@@ -23,11 +23,6 @@ public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> e
         entries = List.copyOf(entries);
     }
 
-    /** As the first release writes it. */
-    Manifest(String guest, Snapshot snapshot, List<Entry> entries) {
-        this(guest, snapshot, Form.PLAIN, entries);
-    }
-
     public List<RegularFile> files() {
         return entries.stream()
                 .filter(RegularFile.class::isInstance)

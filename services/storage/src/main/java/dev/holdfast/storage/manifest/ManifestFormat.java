@@ -197,7 +197,7 @@ public final class ManifestFormat {
         Manifest head = head(in);
         List<Entry> entries = new ArrayList<>();
         for (int left = count(in); left > 0; left--) {
-            entries.add(next(head.form(), in));
+            entries.add(next(head.form(), in, ManifestFormat::hashes));
         }
         if (in.available() > 0) {
             throw new InvalidManifest("manifest: " + in.available() + " bytes after its last entry");
@@ -212,10 +212,6 @@ public final class ManifestFormat {
             throw new InvalidManifest("manifest: " + count + " entries, must be 1 to " + MAX_ENTRIES);
         }
         return count;
-    }
-
-    static Entry next(Form form, DataInputStream in) throws IOException {
-        return next(form, in, ManifestFormat::hashes);
     }
 
     static Entry next(Form form, DataInputStream in, HashReader hashes) throws IOException {

@@ -27,10 +27,6 @@ public final class SnapshotName {
         return FORM.matcher(id).matches();
     }
 
-    static String derive(String guest, long epoch, long sequence, List<Entry> entries) {
-        return derive(guest, epoch, sequence, Form.PLAIN, entries);
-    }
-
     public static String derive(String guest, long epoch, long sequence, Form form, List<Entry> entries) {
         MessageDigest digest = Blocks.sha256();
         digest.update((guest + "\n" + epoch + "\n" + sequence + "\n").getBytes(StandardCharsets.UTF_8));

@@ -26,10 +26,6 @@ public final class PauseLimit {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    public Duration remaining() {
-        return limit.minus(elapsed());
-    }
-
     /** @throws PauseTooLong if the limit is reached */
     public void check() throws PauseTooLong {
         if (elapsed().compareTo(limit) >= 0) {

@@ -111,8 +111,6 @@ public interface VolumeDriver {
      */
     void prepare(String guest, String snapshot) throws IOException;
 
-    void discardPrepared(String guest) throws IOException;
-
     /**
      * Makes live from a snapshot, which stays as a base for increments. Does nothing if this very promotion did it
      * before.
@@ -164,6 +162,4 @@ public interface VolumeDriver {
      * @return whether anything was there
      */
     boolean delete(String guest) throws IOException;
-
-    Usage usage(String guest) throws IOException;
 }

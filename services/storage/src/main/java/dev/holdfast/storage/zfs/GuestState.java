@@ -186,10 +186,6 @@ final class GuestState {
         return Optional.ofNullable(datasets.get(container)).flatMap(found -> found.property(property));
     }
 
-    long containerBytes(String property) {
-        return Optional.ofNullable(datasets.get(container)).map(found -> found.bytes(property)).orElse(0L);
-    }
-
     /** @param part what comes behind the guest's name, for example {@code live} */
     Optional<Dataset> part(String part) {
         return Optional.ofNullable(datasets.get(container + "/" + part));
@@ -264,11 +260,6 @@ final class GuestState {
     boolean isOrphan(Snap snapshot) {
         boolean place = isOfChild(snapshot) || snapshot.dataset().startsWith(container + "/" + GuestDatasets.BRANCH);
         return place && snapshot.looksLikeOurs() && !isKnown(snapshot);
-    }
-
-    /** Whether it looks like one of ours, and does not count though nothing else explains it. */
-    boolean isDamaged(Snap snapshot) {
-        return snapshot.looksLikeOurs() && snapshot.identity().isEmpty() && !ofChildren.contains(snapshot.guid());
     }
 
     /** Whether it was taken or begun, and never came to count; one that counted and has lost a child is not. */

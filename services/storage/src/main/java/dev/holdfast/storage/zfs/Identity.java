@@ -15,12 +15,6 @@ record Identity(long epoch, long sequence, Duration takenAt, String owner, Incar
     private static final Pattern FORM =
             Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) ([A-Za-z0-9._-]{1,63}) (\\d{1,18}\\.\\d{1,18})");
 
-    static Identity of(Snapshot snapshot) {
-        return new Identity(
-                snapshot.epoch(), snapshot.sequence(), snapshot.takenAt(), snapshot.owner(),
-                snapshot.ownerIncarnation());
-    }
-
     /** @throws IllegalArgumentException if the text was not made by {@link #encode} */
     static Identity decode(String text) {
         Matcher matcher = FORM.matcher(text);

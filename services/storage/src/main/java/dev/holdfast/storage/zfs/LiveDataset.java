@@ -71,10 +71,6 @@ final class LiveDataset {
         return origins.equals(state.tree(snapshot).stream().map(Snap::fullName).sorted().toList());
     }
 
-    void discardPrepared() throws IOException {
-        discardPrepared(datasets.state());
-    }
-
     private void discardPrepared(GuestState state) throws IOException {
         Optional<Dataset> prepared = state.part(GuestDatasets.PREPARED);
         if (prepared.isPresent()) {

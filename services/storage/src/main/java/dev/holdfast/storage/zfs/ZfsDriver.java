@@ -12,7 +12,6 @@ import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
-import dev.holdfast.storage.volume.Usage;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.volume.VolumeName;
 import dev.holdfast.storage.zfs.GuestState.Base;
@@ -115,11 +114,6 @@ public final class ZfsDriver implements VolumeDriver {
                 throw failed;
             }
         }
-    }
-
-    /** What the ZFS here can do. */
-    public ZfsCapabilities capabilities() {
-        return can;
     }
 
     @Override
@@ -327,14 +321,6 @@ public final class ZfsDriver implements VolumeDriver {
     }
 
     @Override
-    public void discardPrepared(String guest) throws IOException {
-        withLive(guest, live -> {
-            live.discardPrepared();
-            return null;
-        });
-    }
-
-    @Override
     public void promote(String guest, LiveOrigin origin) throws IOException {
         withLive(guest, live -> {
             live.promote(origin);
@@ -387,21 +373,6 @@ public final class ZfsDriver implements VolumeDriver {
             Erasure.deleteFolder(datasets.livePath().getParent());
             return found;
         });
-    }
-
-    @Override
-    public Usage usage(String guest) throws IOException {
-        GuestState state = datasets(guest).state();
-        List<Dataset> volume = state.part(GuestDatasets.LIVE).map(state::tree).orElse(List.of());
-        long live = volume.stream().mapToLong(found -> found.bytes("referenced")).sum();
-        long aside = state.partsBeginning(GuestDatasets.ASIDE).stream().mapToLong(found -> found.bytes("used")).sum();
-        long own = volume.stream().mapToLong(found -> found.bytes("usedbydataset")).sum();
-        List<String> damaged = state.snapshots().stream()
-                .filter(state::isDamaged)
-                .map(Snap::fullName)
-                .toList();
-        return new Usage(
-                live, state.containerBytes("used") - own - aside, aside, state.containerBytes("available"), damaged);
     }
 
     private interface Work<P, T> {

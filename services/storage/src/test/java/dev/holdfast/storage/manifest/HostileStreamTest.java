@@ -138,8 +138,8 @@ class HostileStreamTest {
     }
 
     private static Manifest manifest(List<Entry> entries) {
-        String id = SnapshotName.derive(Store.GUEST, 1, 9, entries);
-        return new Manifest(Store.GUEST, new Snapshot(id, 1, 9, Duration.ZERO, "a", Store.LIFE), entries);
+        String id = SnapshotName.derive(Store.GUEST, 1, 9, Form.PLAIN, entries);
+        return new Manifest(Store.GUEST, new Snapshot(id, 1, 9, Duration.ZERO, "a", Store.LIFE), Form.PLAIN, entries);
     }
 
     private static byte[] stream(List<Entry> entries) throws IOException {

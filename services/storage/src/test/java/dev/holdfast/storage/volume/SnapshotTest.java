@@ -18,10 +18,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -261,7 +263,8 @@ class SnapshotTest {
         Store again = Store.open(folder.resolve("a"));
 
         assertThat(again.driver.snapshots(Store.GUEST)).containsExactly(good);
-        assertThat(again.driver.usage(Store.GUEST).damaged()).containsExactly(damaged.id());
+        assertThat(again.driver.find(Store.GUEST, damaged.id())).isEmpty();
+        assertThat(store.guestFolder().resolve("snapshots/" + damaged.id())).isDirectory();
     }
 
     @Test
@@ -304,8 +307,15 @@ class SnapshotTest {
         assertThat(other.snapshot(1, 1).id()).isEqualTo(here.id());
     }
 
+    /** Sizes of the files of all snapshots; what they share counts once. */
     private long stored() throws IOException {
-        return store.driver.usage(Store.GUEST).storedBytes();
+        Map<Object, Long> sizes = new HashMap<>();
+        try (Stream<Path> all = Files.walk(store.guestFolder().resolve("snapshots"))) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                sizes.put(Files.getAttribute(file, "unix:ino"), Files.size(file));
+            }
+        }
+        return sizes.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private Path write(String name, int size) throws IOException {

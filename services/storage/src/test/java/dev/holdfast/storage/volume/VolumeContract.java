@@ -446,13 +446,12 @@ public abstract class VolumeContract {
     }
 
     @Test
-    void whatWasPreparedIsUsedAndWhatWasDiscardedIsHarmless() throws Exception {
+    void whatWasPreparedIsUsedAndWhatWasOvertakenIsHarmless() throws Exception {
         StoredSnapshot first = snapshotWith("one", 1);
         target.receiveWhole(owner.stream(Optional.empty(), first.id()));
         StoredSnapshot second = snapshotWith("two", 2);
 
         target.driver.prepare(Store.GUEST, first.id());
-        target.driver.discardPrepared(Store.GUEST);
         target.driver.prepare(Store.GUEST, first.id());
         // The owner beats again, and goes on.
         target.receiveWhole(owner.stream(Optional.of(first.id()), second.id()));
@@ -461,19 +460,6 @@ public abstract class VolumeContract {
         assertThat(((Promotion.Outcome.Promoted) target.promote(2)).snapshot().id()).isEqualTo(second.id());
         assertThat(content(target)).isEqualTo(content(owner));
         assertThatThrownBy(() -> target.driver.prepare(Store.GUEST, "1")).isInstanceOf(IOException.class);
-    }
-
-    @Test
-    void usageNamesWhatTheGuestTakes() throws Exception {
-        write(owner, "database", 1_000_000);
-        owner.snapshot(1, 1);
-
-        Usage usage = owner.driver.usage(Store.GUEST);
-
-        assertThat(usage.liveBytes()).isBetween(1_000_000L, 1_400_000L);
-        assertThat(usage.freeBytes()).isPositive();
-        assertThat(usage.asideBytes()).isZero();
-        assertThat(usage.damaged()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.storage.zfs;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.zfs.command.Zfs;
+import dev.holdfast.storage.zfs.command.ZfsCapabilities;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
@@ -96,6 +97,16 @@ public final class Pools implements AutoCloseable {
 
     public Path mounts(String node) {
         return folder.resolve(node).resolve("mnt");
+    }
+
+    /** Names of the guest's snapshots that never came to count, or that have lost a child. */
+    public List<String> damaged(String node) throws IOException {
+        DatasetName root = new DatasetName(pool(node) + "/volumes");
+        GuestState state = new GuestDatasets(COMMANDS, ZfsCapabilities.detect(COMMANDS), root, mounts(node), Store.GUEST).state();
+        return state.snapshots().stream()
+                .filter(each -> state.isUnfinished(each) || each.identity().isEmpty() && !each.children().isEmpty())
+                .map(GuestState.Snap::fullName)
+                .toList();
     }
 
     public Store open(String node) throws IOException {

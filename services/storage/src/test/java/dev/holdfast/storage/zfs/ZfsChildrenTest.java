@@ -128,7 +128,7 @@ class ZfsChildrenTest {
 
         target.receiveWhole(stream(owner, Optional.of(first), second));
 
-        assertThat(target.driver.usage(Store.GUEST).damaged()).isEmpty();
+        assertThat(pools.damaged("b")).isEmpty();
         assertThat(target.driver.find(Store.GUEST, first.id())).as("the older one is whole as well").isPresent();
         fill(owner.live().resolve("former/more"), 20_000);
         StoredSnapshot third = owner.snapshot(1, 3);
@@ -266,7 +266,7 @@ class ZfsChildrenTest {
         Pools.zfs("destroy", pools.dataset("b", "replica/data@hf-1-2"));
 
         assertThat(target.driver.newest(Store.GUEST).map(StoredSnapshot::id)).contains(first.id());
-        assertThat(target.driver.usage(Store.GUEST).damaged())
+        assertThat(pools.damaged("b"))
                 .containsExactly(pools.dataset("b", "replica@hf-1-2"));
         fill(owner.live().resolve("data/last"), 40_000);
         StoredSnapshot third = owner.snapshot(1, 3);

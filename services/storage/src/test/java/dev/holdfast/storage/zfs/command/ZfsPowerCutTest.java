@@ -161,7 +161,7 @@ class ZfsPowerCutTest {
     void aSnapshotIsThereWholeOrNotAtAll() throws Exception {
         cutEverywhere(this::anOwnerThatWroteMore, store -> store.snapshot(1, 2), (again, cut) -> {
             assertThat(again.driver.snapshots(Store.GUEST)).as(cut).contains(first);
-            assertThat(again.driver.usage(Store.GUEST).damaged()).as(cut).isEmpty();
+            assertThat(pools.damaged("n" + turn)).as(cut).isEmpty();
             boolean there = again.driver.snapshots(Store.GUEST).size() == 2;
             assertThat(again.trySnapshot(1, there ? 3 : 2)).as(cut).isInstanceOf(SnapshotOutcome.Taken.class);
         });
