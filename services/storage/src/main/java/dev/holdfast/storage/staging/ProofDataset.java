@@ -2,7 +2,6 @@ package dev.holdfast.storage.staging;
 
 import dev.holdfast.storage.zfs.command.Zfs;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
-import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,14 +66,7 @@ public final class ProofDataset {
     }
 
     private Optional<String> property(String of, String name) throws IOException {
-        try {
-            return zfs.run(List.of("zfs", "get", "-H", "-p", "-o", "value", name, of)).stream()
-                    .findFirst();
-        } catch (ZfsFailed failed) {
-            if (failed.stderr().contains("does not exist")) {
-                return Optional.empty();
-            }
-            throw failed;
-        }
+        return zfs.tryRun(List.of("zfs", "get", "-H", "-p", "-o", "value", name, of), "does not exist")
+                .flatMap(lines -> lines.stream().findFirst());
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.storage.staging;
 
 import dev.holdfast.storage.zfs.command.Zfs;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
-import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,15 +101,8 @@ final class StagedDataset implements StagedVolume {
 
     /** Empty if it has none, or is not there. */
     private Optional<String> property(String dataset, String name) throws IOException {
-        try {
-            return zfs.run(List.of("zfs", "get", "-H", "-o", "value", name, dataset)).stream()
-                    .findFirst()
-                    .filter(value -> !value.equals("-"));
-        } catch (ZfsFailed failed) {
-            if (failed.stderr().contains("does not exist")) {
-                return Optional.empty();
-            }
-            throw failed;
-        }
+        return zfs.tryRun(List.of("zfs", "get", "-H", "-o", "value", name, dataset), "does not exist")
+                .flatMap(lines -> lines.stream().findFirst())
+                .filter(value -> !value.equals("-"));
     }
 }

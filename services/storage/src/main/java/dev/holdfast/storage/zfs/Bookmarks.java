@@ -3,7 +3,6 @@ package dev.holdfast.storage.zfs;
 import dev.holdfast.storage.zfs.GuestState.Dataset;
 import dev.holdfast.storage.zfs.GuestState.Mark;
 import dev.holdfast.storage.zfs.GuestState.Snap;
-import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -36,14 +35,8 @@ final class Bookmarks {
                 destroy(mark);
             }
         }
-        try {
-            datasets.zfs().run(List.of("zfs", "bookmark", snapshot.fullName(), name));
-        } catch (ZfsFailed failed) {
-            // By a transfer to another node that began at the same moment.
-            if (!failed.says("exists")) {
-                throw failed;
-            }
-        }
+        // It may have been made by a transfer to another node that began at the same moment.
+        datasets.zfs().tryRun(List.of("zfs", "bookmark", snapshot.fullName(), name), "exists");
     }
 
     /** @param needed GUIDs that must stay */
@@ -67,12 +60,6 @@ final class Bookmarks {
     }
 
     private void destroy(Mark mark) throws IOException {
-        try {
-            datasets.destroy(mark.fullName());
-        } catch (ZfsFailed failed) {
-            if (!failed.says("does not exist")) {
-                throw failed;
-            }
-        }
+        datasets.zfs().runOnceFree(List.of("zfs", "destroy", mark.fullName()), "does not exist");
     }
 }

@@ -5,7 +5,6 @@ import dev.holdfast.storage.zfs.GuestState.Dataset;
 import dev.holdfast.storage.zfs.GuestState.Snap;
 import dev.holdfast.storage.zfs.command.Zfs;
 import dev.holdfast.storage.zfs.command.ZfsCapabilities;
-import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,18 +78,9 @@ final class GuestDatasets {
     }
 
     GuestState state() throws IOException {
-        try {
-            return GuestState.parse(
-                    container.text(),
-                    zfs.run(List.of(
-                            "zfs", "get", "-Hp", "-r", "-o", "name,property,value,source", GuestState.wanted(can),
-                            container.text())));
-        } catch (ZfsFailed failed) {
-            if (failed.says("does not exist")) {
-                return GuestState.parse(container.text(), List.of());
-            }
-            throw failed;
-        }
+        List<String> command =
+                List.of("zfs", "get", "-Hp", "-r", "-o", "name,property,value,source", GuestState.wanted(can), container.text());
+        return GuestState.parse(container.text(), zfs.tryRun(command, "does not exist").orElse(List.of()));
     }
 
     /** Children are read-only and mounted nowhere unless they say otherwise. */

@@ -97,23 +97,11 @@ final class Holds {
     }
 
     void hold(String tag, String snapshot) throws IOException {
-        try {
-            zfs.run(List.of("zfs", "hold", tag, snapshot));
-        } catch (ZfsFailed failed) {
-            if (!failed.says("tag already exists")) {
-                throw failed;
-            }
-        }
+        zfs.tryRun(List.of("zfs", "hold", tag, snapshot), "tag already exists");
     }
 
     /** Nothing if it does not carry the tag, or is gone. */
     void release(String tag, String snapshot) throws IOException {
-        try {
-            zfs.run(List.of("zfs", "release", tag, snapshot));
-        } catch (ZfsFailed failed) {
-            if (!failed.says("no such tag") && !failed.says("does not exist")) {
-                throw failed;
-            }
-        }
+        zfs.tryRun(List.of("zfs", "release", tag, snapshot), "no such tag", "does not exist");
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.storage.zfs;
 
 import dev.holdfast.storage.zfs.GuestState.Dataset;
 import dev.holdfast.storage.zfs.command.Zfs;
-import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,13 +96,7 @@ final class Mounts {
 
     /** Nothing if it is mounted. */
     void mountOnce(String dataset) throws IOException {
-        try {
-            zfs.runOnceFree(List.of("zfs", "mount", dataset));
-        } catch (ZfsFailed failed) {
-            if (!failed.says("already mounted")) {
-                throw failed;
-            }
-        }
+        zfs.runOnceFree(List.of("zfs", "mount", dataset), "already mounted");
     }
 
     /** Makes live what a guest may run on. */

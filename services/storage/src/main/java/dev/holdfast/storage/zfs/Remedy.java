@@ -33,8 +33,7 @@ final class Remedy {
      * @param needed features that the stream needs
      */
     String of(ZfsFailed failed, List<String> needed) {
-        if (Stream.of("pool must be upgraded", "unsupported feature", "kernel modules must be upgraded")
-                .anyMatch(failed::says)) {
+        if (failed.saysAny("pool must be upgraded", "unsupported feature", "kernel modules must be upgraded")) {
             return features(needed);
         }
         if (failed.says("embedded data stream feature with encrypted receive")) {
@@ -43,10 +42,8 @@ final class Remedy {
         if (failed.says("inherited key must be loaded")) {
             return "; 'zfs load-key' on the receiving node loads it";
         }
-        boolean needsWholeCopy = Stream.of(
-                        "raw receive on top of existing unencrypted dataset", "does not match existing key",
-                        "IV set guid")
-                .anyMatch(failed::says);
+        boolean needsWholeCopy =
+                failed.saysAny("raw receive on top of existing unencrypted dataset", "does not match existing key", "IV set guid");
         return needsWholeCopy
                 ? "; 'zfs rename " + container + "/" + GuestDatasets.REPLICA + " " + pool() + "/" + before()
                         + "' on the receiving node moves the old replica aside; the next transfer is a full one"

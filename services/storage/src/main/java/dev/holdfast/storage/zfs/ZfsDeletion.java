@@ -1,7 +1,6 @@
 package dev.holdfast.storage.zfs;
 
 import dev.holdfast.storage.zfs.command.Zfs;
-import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.util.List;
 
@@ -57,14 +56,6 @@ final class ZfsDeletion {
     }
 
     private boolean destroy() throws IOException {
-        try {
-            zfs.runOnceFree(List.of("zfs", "destroy", "-r", doomed));
-            return true;
-        } catch (ZfsFailed failed) {
-            if (!failed.says("does not exist")) {
-                throw failed;
-            }
-            return false;
-        }
+        return zfs.runOnceFree(List.of("zfs", "destroy", "-r", doomed), "does not exist");
     }
 }

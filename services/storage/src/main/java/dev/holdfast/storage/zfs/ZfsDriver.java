@@ -107,13 +107,7 @@ public final class ZfsDriver implements VolumeDriver {
     }
 
     private void createUnlessThere(DatasetName dataset) throws IOException {
-        try {
-            zfs.run(List.of("zfs", "create", "-o", "mountpoint=none", dataset.text()));
-        } catch (ZfsFailed failed) {
-            if (!failed.says("already exists")) {
-                throw failed;
-            }
-        }
+        zfs.tryRun(List.of("zfs", "create", "-o", "mountpoint=none", dataset.text()), "already exists");
     }
 
     @Override

@@ -318,7 +318,7 @@ final class ZfsReceive {
     }
 
     static Reason reason(ZfsFailed failed) {
-        if (failed.says("out of space") || failed.says("No space left") || failed.says("quota exceeded")) {
+        if (failed.saysAny("out of space", "No space left", "quota exceeded")) {
             return Reason.NO_SPACE;
         }
         if (failed.says("has been modified")) {
@@ -330,8 +330,7 @@ final class ZfsReceive {
         if (failed.says("busy")) {
             return Reason.BUSY;
         }
-        boolean damaged = failed.says("invalid") || failed.says("incomplete") || failed.says("checksum")
-                || failed.says("failed to read from stream");
+        boolean damaged = failed.saysAny("invalid", "incomplete", "checksum", "failed to read from stream");
         return damaged ? Reason.INVALID : Reason.IO;
     }
 }

@@ -10,7 +10,6 @@ import dev.holdfast.storage.volume.SnapshotOutcome.Taken;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.StandStill;
 import dev.holdfast.storage.volume.Steps;
-import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.zfs.GuestState.Dataset;
 import dev.holdfast.storage.zfs.GuestState.Snap;
 import dev.holdfast.storage.zfs.command.ZfsFailed;
@@ -62,7 +61,7 @@ final class ZfsSnapshot {
         } catch (PauseFailed e) {
             return dropped(e.reason(), Failure.describe(e));
         } catch (ZfsFailed e) {
-            return dropped(e.says("out of space") || e.says("quota exceeded") ? Reason.NO_SPACE : Reason.IO, Failure.describe(e));
+            return dropped(e.saysAny("out of space", "quota exceeded") ? Reason.NO_SPACE : Reason.IO, Failure.describe(e));
         } catch (IOException e) {
             return dropped(Reason.IO, Failure.describe(e));
         }

@@ -3,6 +3,7 @@ package dev.holdfast.storage.zfs.command;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** The two commands, {@code zfs} and {@code zpool}: everything the driver does to a pool goes through here. */
@@ -17,17 +18,29 @@ public interface Zfs {
      */
     List<String> run(List<String> command) throws IOException;
 
+    /** As {@link #run}; empty if the command fails for one of these reasons. */
+    default Optional<List<String>> tryRun(List<String> command, String... harmless) throws IOException {
+        try {
+            return Optional.of(run(command));
+        } catch (ZfsFailed failed) {
+            if (!failed.saysAny(harmless)) {
+                throw failed;
+            }
+            return Optional.empty();
+        }
+    }
+
     /**
      * Runs a command for which a file system has to be free, and waits up to two seconds until it is: where a daemon serves
      * file systems, it lets go of one a moment after its unmount has returned.
      *
+     * @return false if it fails for one of the harmless reasons
      * @throws ZfsFailed as {@link #run}
      */
-    default void runOnceFree(List<String> command) throws IOException {
+    default boolean runOnceFree(List<String> command, String... harmless) throws IOException {
         for (int left = 20; ; left--) {
             try {
-                run(command);
-                return;
+                return tryRun(command, harmless).isPresent();
             } catch (ZfsFailed failed) {
                 if (left == 0 || !failed.says("busy")) {
                     throw failed;

@@ -3,6 +3,7 @@ package dev.holdfast.storage.zfs.command;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** A command that did not do what it should; all that is known of it is in here. */
 public final class ZfsFailed extends IOException {
@@ -61,5 +62,10 @@ public final class ZfsFailed extends IOException {
     /** Whether the command gave this reason; line breaks of its own do not matter. */
     public boolean says(String reason) {
         return stderr.replaceAll("\\s+", " ").contains(reason);
+    }
+
+    /** Whether the command gave one of these reasons. */
+    public boolean saysAny(String... reasons) {
+        return Stream.of(reasons).anyMatch(this::says);
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 
 /** Asks ZFS which disks and files a pool uses. For one thread. */
 public final class PoolDevices {
@@ -41,13 +42,7 @@ public final class PoolDevices {
 
     /** OpenZFS needs -P for whole paths (zpool-status(8)); zfs-fuse lacks it, and leaves out only "/dev/". */
     private List<String> status() throws IOException {
-        try {
-            return zfs.run(List.of("zpool", "status", "-P", pool));
-        } catch (ZfsFailed failed) {
-            if (!failed.says("invalid option")) {
-                throw failed;
-            }
-            return zfs.run(List.of("zpool", "status", pool));
-        }
+        Optional<List<String>> whole = zfs.tryRun(List.of("zpool", "status", "-P", pool), "invalid option");
+        return whole.isPresent() ? whole.get() : zfs.run(List.of("zpool", "status", pool));
     }
 }
