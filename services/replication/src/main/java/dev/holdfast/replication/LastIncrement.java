@@ -8,7 +8,6 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
-import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
@@ -98,16 +97,8 @@ final class LastIncrement {
 
     private SnapshotOutcome take(ReplicateFinal order) throws IOException {
         return driver.snapshot(new SnapshotRequest(
-                order.storageName(), order.epoch(), nextSequence(order), owner.node(), owner.incarnation(), clock,
+                order.storageName(), order.epoch(), driver.nextSequence(order.storageName(), order.epoch()), owner.node(), owner.incarnation(), clock,
                 Pause.NOT_RUNNING, ANY_TIME));
-    }
-
-    private long nextSequence(ReplicateFinal order) throws IOException {
-        return driver.newest(order.storageName())
-                .map(StoredSnapshot::snapshot)
-                .filter(snapshot -> snapshot.epoch() == order.epoch())
-                .map(snapshot -> snapshot.sequence() + 1)
-                .orElse(1L);
     }
 
     private void send(ReplicateFinal order, Snapshot last) throws InterruptedException {

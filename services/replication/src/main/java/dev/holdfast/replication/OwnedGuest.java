@@ -9,7 +9,6 @@ import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
-import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
@@ -188,7 +187,7 @@ final class OwnedGuest implements AutoCloseable {
         SnapshotOutcome outcome;
         try {
             outcome = driver.snapshot(new SnapshotRequest(
-                    volume(), start.epoch(), nextSequence(), owner.node(), owner.incarnation(), clock, pause,
+                    volume(), start.epoch(), driver.nextSequence(volume(), start.epoch()), owner.node(), owner.incarnation(), clock, pause,
                     paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null));
         } catch (IOException | RuntimeException unreadable) {
             // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
@@ -205,14 +204,6 @@ final class OwnedGuest implements AutoCloseable {
             case SnapshotOutcome.Dropped drop ->
                 dropped(paused ? drop.pause() : Duration.ZERO, drop.detail(), command);
         }
-    }
-
-    private long nextSequence() throws IOException {
-        return driver.newest(volume())
-                .map(StoredSnapshot::snapshot)
-                .filter(snapshot -> snapshot.epoch() == start.epoch())
-                .map(snapshot -> snapshot.sequence() + 1)
-                .orElse(1L);
     }
 
     /** What files are not in it comes first: a reader tells the two by how the sentence begins. */

@@ -14,8 +14,10 @@ import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.promotion.ReceiveKill;
 import dev.holdfast.storage.promotion.ReplicaFloors;
 import dev.holdfast.storage.promotion.Supersession;
+import dev.holdfast.storage.promotion.VolumeGate;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.util.List;
@@ -48,7 +50,7 @@ final class VolumeOrders {
 
     /** ReplicaPromoted or PromoteFailed. */
     ReplicaReport promote(PromoteReplica order) {
-        Promotion promotion = new Promotion(driver, incarnation, floors, receives, _ -> userOf(order.guest(), Long.MAX_VALUE));
+        Promotion promotion = new Promotion(driver, gate(order.guest(), Long.MAX_VALUE));
         Promotion.Outcome outcome = promotion.run(new Promotion.Command(
                 order.storageName(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum())));
         return switch (outcome) {
@@ -61,8 +63,7 @@ final class VolumeOrders {
 
     /** SetAsideDone or SetAsideFailed. */
     ReplicaReport setAside(SetAside order) {
-        Supersession supersession =
-                new Supersession(driver, incarnation, floors, receives, _ -> userOf(order.guest(), Long.MAX_VALUE));
+        Supersession supersession = new Supersession(driver, gate(order.guest(), Long.MAX_VALUE));
         Supersession.Outcome outcome = supersession.run(new Supersession.Command(
                 order.storageName(), order.epoch(), order.incarnation(),
                 order.promoted() == null ? "" : order.promoted()));
@@ -88,7 +89,7 @@ final class VolumeOrders {
 
     /** A guest of that name that was started after the order is a later one, with a volume of its own. */
     ReplicaReport.DeletionReport delete(DeleteVolume order) {
-        Erasure erasure = new Erasure(driver, incarnation, floors, receives, _ -> userOf(order.guest(), order.epoch()));
+        Erasure erasure = new Erasure(driver, gate(order.guest(), order.epoch()));
         try {
             boolean found = erasure.run(order.storageName(), order.epoch(), order.incarnation());
             return new ReplicaReport.DeletionReport(order.guest(), node, incarnation, order.epoch(), found, null);
@@ -97,6 +98,10 @@ final class VolumeOrders {
             return new ReplicaReport.DeletionReport(
                     order.guest(), node, incarnation, order.epoch(), true, reason.substring(0, Math.min(reason.length(), 1000)));
         }
+    }
+
+    private VolumeGate gate(String guest, long beforeEpoch) {
+        return new VolumeGate(incarnation, floors, receives, _ -> userOf(guest, beforeEpoch), Steps.NONE);
     }
 
     /** The guard knows every process of a guest; if it does not say, somebody may be using the volume. */

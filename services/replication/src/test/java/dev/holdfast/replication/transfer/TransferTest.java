@@ -12,6 +12,7 @@ import dev.holdfast.replication.transport.Route;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.promotion.Promotion;
+import dev.holdfast.storage.promotion.VolumeGate;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import java.io.IOException;
@@ -279,7 +280,7 @@ class TransferTest {
                 && progress.hello().snapshot().equals(second.id()));
 
         Promotion promotion =
-                new Promotion(slow.driver, Store.LIFE, slow.floors, receives, guest -> Optional.empty());
+                new Promotion(slow.driver, new VolumeGate(Store.LIFE, slow.floors, receives, guest -> Optional.empty(), Steps.NONE));
         Promotion.Outcome outcome =
                 promotion.run(new Promotion.Command(Store.GUEST, 2, Store.LIFE, Optional.of(first.snapshot())));
 

@@ -15,6 +15,7 @@ import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.promotion.Promotion;
+import dev.holdfast.storage.promotion.VolumeGate;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.ReceiveOutcome;
 import dev.holdfast.storage.volume.Steps;
@@ -274,7 +275,7 @@ class ZfsTroubleTest extends OwnerAndTarget {
             assertThat(held.await(60, TimeUnit.SECONDS)).isTrue();
 
             Promotion.Outcome outcome = new Promotion(
-                            slow.driver, Store.LIFE, slow.floors, receives, guest -> Optional.empty())
+                            slow.driver, new VolumeGate(Store.LIFE, slow.floors, receives, guest -> Optional.empty(), Steps.NONE))
                     .run(new Promotion.Command(Store.GUEST, 2, Store.LIFE, Optional.empty()));
 
             assertThat(outcome).isInstanceOfSatisfying(

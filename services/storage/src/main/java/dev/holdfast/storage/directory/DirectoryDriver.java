@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +155,7 @@ public final class DirectoryDriver implements VolumeDriver {
             return new Dropped(Reason.NO_VOLUME, Duration.ZERO, "there is no " + volume.layout.live());
         }
         Optional<StoredSnapshot> newest = volume.store.newest();
-        if (newest.isPresent() && !isNewer(request, newest.get())) {
+        if (newest.isPresent() && !request.isNewerThan(newest.get().snapshot())) {
             return new Dropped(Reason.NOT_NEWER, Duration.ZERO, "there is a snapshot of " + newest.get().snapshot());
         }
         String base = newest.map(StoredSnapshot::id).orElse("");
@@ -173,12 +172,6 @@ public final class DirectoryDriver implements VolumeDriver {
         } finally {
             stored.ifPresent(used -> volume.release(base));
         }
-    }
-
-    private static boolean isNewer(SnapshotRequest request, StoredSnapshot newest) {
-        long epoch = newest.snapshot().epoch();
-        return request.epoch() > epoch
-                || request.epoch() == epoch && request.sequence() > newest.snapshot().sequence();
     }
 
     @Override
@@ -222,19 +215,15 @@ public final class DirectoryDriver implements VolumeDriver {
         GuestVolume volume = volume(guest);
         Optional<Stored> storedBase = Optional.empty();
         if (base.isPresent()) {
-            storedBase = Optional.of(volume.store.find(base.get()).orElseThrow(() -> notHere(base.get())));
+            storedBase = Optional.of(volume.store.find(base.get()).orElseThrow(() -> Failure.noSnapshot(base.get())));
         }
-        Stored stored = volume.use(snapshot).orElseThrow(() -> notHere(snapshot));
+        Stored stored = volume.use(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot));
         return new DirectoryIncrement(volume, stored, storedBase);
     }
 
     @Override
     public ReadableSnapshot read(String guest, String snapshot) throws IOException {
-        return volume(guest).read(snapshot).orElseThrow(() -> notHere(snapshot));
-    }
-
-    private static NoSuchFileException notHere(String snapshot) {
-        return new NoSuchFileException(snapshot, null, "no complete snapshot of that id is here");
+        return volume(guest).read(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.PauseLimit;
 import dev.holdfast.storage.volume.Steps;
@@ -51,7 +52,7 @@ final class LivePlace {
         if (Files.isDirectory(layout.prepared().resolve(snapshot))) {
             return;
         }
-        Stored stored = stored(snapshot);
+        Stored stored = store.find(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot));
         FileTree.delete(layout.prepared());
         Path working = layout.partial("clone");
         FileTree.delete(working);
@@ -123,11 +124,6 @@ final class LivePlace {
         steps.reached(Steps.Step.LIVE_DROPPED);
         FileTree.delete(trash);
         return true;
-    }
-
-    private Stored stored(String snapshot) throws IOException {
-        return store.find(snapshot)
-                .orElseThrow(() -> new NoSuchFileException(snapshot, null, "no complete snapshot of that id is here"));
     }
 
     /** A rename within one file system keeps the inode, and two directories that exist never share one. */

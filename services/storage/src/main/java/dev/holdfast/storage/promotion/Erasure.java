@@ -4,7 +4,6 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
-import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,13 +21,11 @@ public final class Erasure {
     private static final Object ONE_AT_A_TIME = new Object();
 
     private final VolumeDriver driver;
-    private final ReplicaFloors floors;
     private final VolumeGate gate;
 
-    public Erasure(VolumeDriver driver, Incarnation me, ReplicaFloors floors, ReceiveKill receives, LocalUse use) {
+    public Erasure(VolumeDriver driver, VolumeGate gate) {
         this.driver = driver;
-        this.floors = floors;
-        this.gate = new VolumeGate(me, floors, receives, use, Steps.NONE);
+        this.gate = gate;
     }
 
     /**
@@ -38,7 +35,7 @@ public final class Erasure {
      */
     public boolean run(String volume, long epoch, Incarnation incarnation) throws IOException {
         synchronized (ONE_AT_A_TIME) {
-            ReplicaFloors done = floors.ofDeletions();
+            ReplicaFloors done = gate.floors.ofDeletions();
             if (done.floor(volume).filter(floor -> floor.epoch() >= epoch).isPresent()) {
                 return false;
             }

@@ -31,28 +31,10 @@ public final class Promotion {
 
     private final VolumeDriver driver;
     private final VolumeGate gate;
-    private final Steps steps;
 
-    /**
-     * @param me the incarnation of this node
-     * @param receives what could still write to a replica
-     * @param use whether a process uses the live volume
-     */
-    public Promotion(
-            VolumeDriver driver, Incarnation me, ReplicaFloors floors, ReceiveKill receives, LocalUse use) {
-        this(driver, me, floors, receives, use, Steps.NONE);
-    }
-
-    public Promotion(
-            VolumeDriver driver,
-            Incarnation me,
-            ReplicaFloors floors,
-            ReceiveKill receives,
-            LocalUse use,
-            Steps steps) {
+    public Promotion(VolumeDriver driver, VolumeGate gate) {
         this.driver = driver;
-        this.gate = new VolumeGate(me, floors, receives, use, steps);
-        this.steps = steps;
+        this.gate = gate;
     }
 
     /**
@@ -107,7 +89,7 @@ public final class Promotion {
                     Reason.TOO_OLD,
                     "the newest snapshot here is " + newest.get().snapshot() + ", needed is " + command.minimum().get());
         }
-        steps.reached(Steps.Step.REPLICA_CHOSEN);
+        gate.steps.reached(Steps.Step.REPLICA_CHOSEN);
         return replaceLive(command, newest.get());
     }
 

@@ -6,7 +6,6 @@ import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.Failure;
-import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.util.Optional;
@@ -21,20 +20,9 @@ public final class Supersession {
     private final VolumeDriver driver;
     private final VolumeGate gate;
 
-    public Supersession(
-            VolumeDriver driver, Incarnation me, ReplicaFloors floors, ReceiveKill receives, LocalUse use) {
-        this(driver, me, floors, receives, use, Steps.NONE);
-    }
-
-    public Supersession(
-            VolumeDriver driver,
-            Incarnation me,
-            ReplicaFloors floors,
-            ReceiveKill receives,
-            LocalUse use,
-            Steps steps) {
+    public Supersession(VolumeDriver driver, VolumeGate gate) {
         this.driver = driver;
-        this.gate = new VolumeGate(me, floors, receives, use, steps);
+        this.gate = gate;
     }
 
     /**
@@ -56,10 +44,7 @@ public final class Supersession {
         try {
             ReplicaFloor asked =
                     new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.SET_ASIDE, command.incarnation());
-            Optional<VolumeRefusal> refusal = gate.pass(command.guest(), asked);
-            if (refusal.isEmpty()) {
-                refusal = gate.unused(command.guest());
-            }
+            Optional<VolumeRefusal> refusal = gate.pass(command.guest(), asked).or(() -> gate.unused(command.guest()));
             return refusal.isPresent() ? new Outcome.Refused(refusal.get()) : new Outcome.Done(setAside(command));
         } catch (IOException e) {
             return new Outcome.Refused(new VolumeRefusal(Reason.IO, Failure.describe(e)));

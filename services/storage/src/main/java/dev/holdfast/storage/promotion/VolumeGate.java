@@ -13,17 +13,22 @@ import java.util.Optional;
  * What promote and set aside do before they touch a volume, in this order: the right incarnation, the floor filed, no
  * receive alive, no process on the volume.
  */
-final class VolumeGate {
+public final class VolumeGate {
 
     private static final Duration KILL_WITHIN = Duration.ofSeconds(10);
 
     private final Incarnation me;
-    private final ReplicaFloors floors;
+    final ReplicaFloors floors;
     private final ReceiveKill receives;
     private final LocalUse use;
-    private final Steps steps;
+    final Steps steps;
 
-    VolumeGate(Incarnation me, ReplicaFloors floors, ReceiveKill receives, LocalUse use, Steps steps) {
+    /**
+     * @param me the incarnation of this node
+     * @param receives what could still write to a replica
+     * @param use whether a process uses the live volume
+     */
+    public VolumeGate(Incarnation me, ReplicaFloors floors, ReceiveKill receives, LocalUse use, Steps steps) {
         this.me = me;
         this.floors = floors;
         this.receives = receives;

@@ -3,6 +3,7 @@ package dev.holdfast.storage.volume;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads out of an exception what the file system meant. */
@@ -43,6 +44,11 @@ public final class Failure {
         if (free < bytes) {
             throw new NoSpace("needs " + bytes + " bytes, " + free + " are free on the file system of " + where);
         }
+    }
+
+    /** For a snapshot that is missing or not complete. */
+    public static NoSuchFileException noSnapshot(String id) {
+        return new NoSuchFileException(id, null, "no complete snapshot of that id is here");
     }
 
     /** Found before anything was written. */

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.volume;
 
+import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -49,5 +50,10 @@ public record SnapshotRequest(
         if (!maxPause.isPositive()) {
             throw new IllegalArgumentException("maxPause " + maxPause.toMillis() + " ms: must be more than 0");
         }
+    }
+
+    /** Whether it comes after that snapshot, by epoch and sequence. */
+    public boolean isNewerThan(Snapshot newest) {
+        return epoch > newest.epoch() || epoch == newest.epoch() && sequence > newest.sequence();
     }
 }

@@ -56,6 +56,15 @@ public interface VolumeDriver {
     /** The newest of both by epoch and sequence. */
     Optional<StoredSnapshot> newest(String guest) throws IOException;
 
+    /** The sequence of the next snapshot that is taken under that epoch. */
+    default long nextSequence(String guest, long epoch) throws IOException {
+        return newest(guest)
+                .map(StoredSnapshot::snapshot)
+                .filter(snapshot -> snapshot.epoch() == epoch)
+                .map(snapshot -> snapshot.sequence() + 1)
+                .orElse(1L);
+    }
+
     /** The complete snapshot of that id, if it is here. */
     Optional<StoredSnapshot> find(String guest, String snapshot) throws IOException;
 

@@ -3,6 +3,7 @@ package dev.holdfast.storage.zfs;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.zfs.GuestState.Dataset;
@@ -154,9 +155,7 @@ final class LiveDataset {
 
     Aside setAside(String name, Divergence divergence) throws IOException {
         GuestState state = datasets.state();
-        Dataset live = state.part(GuestDatasets.LIVE)
-                .orElseThrow(() -> new NoSuchFileException(
-                        datasets.named(GuestDatasets.LIVE), null, "there is no live volume"));
+        Dataset live = live(state);
         Asides asides = new Asides(datasets);
         Aside aside = asides.add(state, live, GuestDatasets.freeAside(state, name), divergence);
         steps.reached(Steps.Step.LIVE_ASIDE);
@@ -201,8 +200,7 @@ final class LiveDataset {
     }
 
     private static Snap found(GuestState state, String guid) throws IOException {
-        return state.find(guid)
-                .orElseThrow(() -> new NoSuchFileException(guid, null, "no complete snapshot of that id is here"));
+        return state.find(guid).orElseThrow(() -> Failure.noSnapshot(guid));
     }
 
     private static String encode(LiveOrigin origin) {

@@ -3,6 +3,7 @@ package dev.holdfast.storage.zfs;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.ReadableSnapshot;
@@ -23,7 +24,6 @@ import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -228,7 +228,7 @@ public final class ZfsDriver implements VolumeDriver {
     public Increment increment(String guest, Optional<String> base, String snapshot) throws IOException {
         GuestDatasets datasets = datasets(guest);
         GuestState state = datasets.state();
-        Snap wanted = state.find(snapshot).orElseThrow(() -> notHere(snapshot));
+        Snap wanted = state.find(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot));
         Optional<Base> from = Optional.empty();
         if (base.isPresent()) {
             from = state.bases(wanted).stream().filter(known -> known.guid().equals(base.get())).findFirst();
@@ -248,13 +248,9 @@ public final class ZfsDriver implements VolumeDriver {
         readers.sweep();
         MountedSnapshot mounted = withDatasets(guest, datasets -> {
             GuestState state = datasets.state();
-            return readers.open(datasets, state, state.find(snapshot).orElseThrow(() -> notHere(snapshot)));
+            return readers.open(datasets, state, state.find(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot)));
         });
         return mounted.withDevices();
-    }
-
-    private static NoSuchFileException notHere(String snapshot) {
-        return new NoSuchFileException(snapshot, null, "no complete snapshot of that id is here");
     }
 
     @Override

@@ -52,7 +52,7 @@ final class ZfsSnapshot {
                 return dropped(Reason.UNSUITABLE, unsuitable.get());
             }
             Optional<Snap> newest = state.complete().reversed().stream().findFirst();
-            if (newest.isPresent() && !isNewerThan(newest.get().identity().orElseThrow())) {
+            if (newest.isPresent() && !request.isNewerThan(newest.get().stored().snapshot())) {
                 return dropped(Reason.NOT_NEWER, "there is a snapshot of " + newest.get().stored().snapshot());
             }
             return take(state, live.get());
@@ -69,11 +69,6 @@ final class ZfsSnapshot {
 
     private Dropped dropped(Reason reason, String detail) {
         return new Dropped(reason, standStill.lasted(), detail);
-    }
-
-    private boolean isNewerThan(Identity newest) {
-        return request.epoch() > newest.epoch()
-                || request.epoch() == newest.epoch() && request.sequence() > newest.sequence();
     }
 
     private SnapshotOutcome take(GuestState state, Dataset live) throws IOException {

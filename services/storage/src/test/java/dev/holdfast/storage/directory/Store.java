@@ -5,6 +5,7 @@ import dev.holdfast.storage.capture.Reflink;
 import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.promotion.ReplicaFloors;
 import dev.holdfast.storage.promotion.Supersession;
+import dev.holdfast.storage.promotion.VolumeGate;
 import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.ReceiveOutcome;
@@ -115,10 +116,10 @@ public final class Store {
     }
 
     public Promotion promotion(Steps steps) {
-        return new Promotion(driver, LIFE, floors, (guest, within) -> true, guest -> Optional.empty(), steps);
+        return new Promotion(driver, new VolumeGate(LIFE, floors, (guest, within) -> true, guest -> Optional.empty(), steps));
     }
 
     public Supersession supersession(Steps steps) {
-        return new Supersession(driver, LIFE, floors, (guest, within) -> true, guest -> Optional.empty(), steps);
+        return new Supersession(driver, new VolumeGate(LIFE, floors, (guest, within) -> true, guest -> Optional.empty(), steps));
     }
 }

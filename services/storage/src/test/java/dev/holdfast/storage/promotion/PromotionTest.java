@@ -119,7 +119,7 @@ class PromotionTest {
     void aVolumeThatALocalProcessUsesIsNeverTouched() throws Exception {
         Map<String, String> before = FileTrees.describe(owner.live());
         Promotion promotion = new Promotion(
-                owner.driver, Store.LIFE, owner.floors, (guest, within) -> true, guest -> Optional.of("pid 17"));
+                owner.driver, new VolumeGate(Store.LIFE, owner.floors, (guest, within) -> true, guest -> Optional.of("pid 17"), Steps.NONE));
 
         Promotion.Outcome outcome = promotion.run(new Command(Store.GUEST, 2, Store.LIFE, Optional.empty()));
 
@@ -131,7 +131,7 @@ class PromotionTest {
     @Test
     void aReceiveThatDoesNotDieStopsThePromotion() throws Exception {
         Promotion promotion = new Promotion(
-                target.driver, Store.LIFE, target.floors, (guest, within) -> false, guest -> Optional.empty());
+                target.driver, new VolumeGate(Store.LIFE, target.floors, (guest, within) -> false, guest -> Optional.empty(), Steps.NONE));
 
         Promotion.Outcome outcome = promotion.run(new Command(Store.GUEST, 2, Store.LIFE, Optional.empty()));
 

@@ -13,6 +13,7 @@ import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.promotion.Supersession;
+import dev.holdfast.storage.promotion.VolumeGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -141,7 +142,8 @@ public abstract class VolumeContract {
     }
 
     private static Erasure erasure(Store store, Optional<String> user) {
-        return new Erasure(store.driver, Store.LIFE, store.floors, (guest, within) -> true, guest -> user);
+        return new Erasure(
+                store.driver, new VolumeGate(Store.LIFE, store.floors, (guest, within) -> true, guest -> user, Steps.NONE));
     }
 
     @Test
