@@ -1,5 +1,6 @@
 package dev.holdfast.recovery;
 
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.Command;
@@ -147,11 +148,9 @@ final class DataFolder {
 
     /** What others may pass and not look into is the way to another guest's data. */
     private static void closeAllBut(Path open, Path folder) throws IOException {
-        try (Stream<Path> content = Files.list(folder)) {
-            for (Path each : content.toList()) {
-                if (!each.equals(open) && !Files.isSymbolicLink(each)) {
-                    closeUnlessWay(each);
-                }
+        for (Path each : FileTree.children(folder)) {
+            if (!each.equals(open) && !Files.isSymbolicLink(each)) {
+                closeUnlessWay(each);
             }
         }
     }

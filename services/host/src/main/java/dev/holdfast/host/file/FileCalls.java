@@ -172,12 +172,7 @@ public final class FileCalls extends LinuxCalls {
     public void reserve(String path, long bytes) throws IOException {
         int descriptor = open(ABSOLUTE, path, WRITE);
         try {
-            int failed = (int) FALLOCATE.invokeExact(state, descriptor, KEEP_SIZE, 0L, bytes);
-            if (failed < 0 && errno() != EOPNOTSUPP) {
-                checked(failed, path);
-            }
-        } catch (Throwable failure) {
-            throw thrown(failure);
+            allocate(descriptor, KEEP_SIZE, 0, bytes, path);
         } finally {
             close(descriptor);
         }
@@ -185,8 +180,12 @@ public final class FileCalls extends LinuxCalls {
 
     /** Frees these bytes of an open file, which then read as zeros; nothing where the file system cannot do that. */
     public void punchHole(int descriptor, long offset, long bytes, String path) throws IOException {
+        allocate(descriptor, KEEP_SIZE | PUNCH_HOLE, offset, bytes, path);
+    }
+
+    private void allocate(int descriptor, int mode, long offset, long bytes, String path) throws IOException {
         try {
-            int failed = (int) FALLOCATE.invokeExact(state, descriptor, KEEP_SIZE | PUNCH_HOLE, offset, bytes);
+            int failed = (int) FALLOCATE.invokeExact(state, descriptor, mode, offset, bytes);
             if (failed < 0 && errno() != EOPNOTSUPP) {
                 checked(failed, path);
             }

@@ -1,6 +1,7 @@
 package dev.holdfast.host.file;
 
 import dev.holdfast.host.process.Linkage;
+import dev.holdfast.host.process.NativeCalls;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -19,14 +20,12 @@ public final class PipeCapacity {
     private static final int F_SETPIPE_SZ = 1031;
     private static final int O_RDWR_CLOEXEC = 02 | 02000000;
 
-    private static final MethodHandle OPEN = function(
-            "open", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT), 2);
-    private static final MethodHandle FCNTL = function(
+    private static final MethodHandle OPEN = Linkage.call(
+            "open", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT), Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle FCNTL = Linkage.call(
             "fcntl",
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
-            2);
-    private static final MethodHandle CLOSE =
-            function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 1);
+            Linker.Option.firstVariadicArg(2));
 
     private PipeCapacity() {}
 
@@ -41,14 +40,10 @@ public final class PipeCapacity {
             int pipe = (int) OPEN.invokeExact(arena.allocateFrom(end), O_RDWR_CLOEXEC);
             if (pipe >= 0) {
                 int ignored = (int) FCNTL.invokeExact(pipe, F_SETPIPE_SZ, WANTED);
-                ignored = (int) CLOSE.invokeExact(pipe);
+                NativeCalls.close(pipe);
             }
         } catch (Throwable failure) {
             throw new IllegalStateException("native call failed", failure);
         }
-    }
-
-    private static MethodHandle function(String name, FunctionDescriptor type, int firstVariadic) {
-        return Linkage.call(name, type, Linker.Option.firstVariadicArg(firstVariadic));
     }
 }

@@ -166,7 +166,7 @@ public final class NativeCalls {
         }
     }
 
-    static void close(int descriptor) {
+    public static void close(int descriptor) {
         try {
             int ignored = (int) CLOSE.invokeExact(descriptor);
         } catch (Throwable failure) {

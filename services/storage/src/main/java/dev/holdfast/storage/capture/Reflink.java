@@ -1,11 +1,11 @@
 package dev.holdfast.storage.capture;
 
+import dev.holdfast.host.file.FileCalls;
 import dev.holdfast.host.process.Linkage;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
@@ -22,16 +22,14 @@ public final class Reflink {
     private static final int O_WRONLY_CREAT_EXCL_CLOEXEC = 01 | 0100 | 0200 | 02000000;
     private static final int MODE = 0600;
 
-    private static final MethodHandle OPEN = function(
+    private static final MethodHandle OPEN = Linkage.call(
             "open",
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
-            2);
-    private static final MethodHandle IOCTL = function(
+            Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle IOCTL = Linkage.call(
             "ioctl",
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT),
-            2);
-    private static final MethodHandle CLOSE =
-            function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 1);
+            Linker.Option.firstVariadicArg(2));
 
     private Reflink() {}
 
@@ -75,10 +73,10 @@ public final class Reflink {
      */
     static boolean cloneFile(LiveInput from, Path to) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            int target = open(arena, to, O_WRONLY_CREAT_EXCL_CLOEXEC);
+            int target = (int) OPEN.invokeExact(arena.allocateFrom(to.toString()), O_WRONLY_CREAT_EXCL_CLOEXEC, MODE);
             boolean cloned = target >= 0 && (int) IOCTL.invokeExact(target, FICLONE, from.descriptor()) == 0;
             if (target >= 0) {
-                close(target);
+                FileCalls.close(target);
             }
             if (!cloned) {
                 Files.deleteIfExists(to);
@@ -89,18 +87,5 @@ public final class Reflink {
         } catch (Throwable e) {
             throw new IllegalStateException("native call failed", e);
         }
-    }
-
-    private static int open(Arena arena, Path path, int flags) throws Throwable {
-        MemorySegment name = arena.allocateFrom(path.toString());
-        return (int) OPEN.invokeExact(name, flags, MODE);
-    }
-
-    private static void close(int descriptor) throws Throwable {
-        int ignored = (int) CLOSE.invokeExact(descriptor);
-    }
-
-    private static MethodHandle function(String name, FunctionDescriptor type, int firstVariadic) {
-        return Linkage.call(name, type, Linker.Option.firstVariadicArg(firstVariadic));
     }
 }

@@ -13,7 +13,6 @@ import dev.holdfast.storage.volume.VolumeLayout;
 import dev.holdfast.storage.volume.VolumeName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -53,13 +52,10 @@ final class AsideShelf {
         if (!Files.isDirectory(layout.aside())) {
             return asides;
         }
-        List<Path> folders = new ArrayList<>();
-        try (DirectoryStream<Path> stream = Files.newDirectoryStream(layout.aside(), Files::isDirectory)) {
-            stream.forEach(folders::add);
-        }
-        folders.sort(null);
-        for (Path folder : folders) {
-            asides.add(read(folder));
+        for (Path folder : FileTree.children(layout.aside())) {
+            if (Files.isDirectory(folder)) {
+                asides.add(read(folder));
+            }
         }
         return asides;
     }

@@ -25,11 +25,9 @@ import dev.holdfast.storage.volume.VolumeLayout;
 import dev.holdfast.storage.volume.VolumeName;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -103,17 +101,12 @@ public final class DirectoryDriver implements VolumeDriver {
 
     @Override
     public List<String> guests() throws IOException {
-        List<String> guests = new ArrayList<>();
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(folder, Files::isDirectory)) {
-            for (Path guest : folders) {
+        return FileTree.children(folder).stream()
+                .filter(Files::isDirectory)
+                .map(guest -> guest.getFileName().toString())
                 // A volume folder may be a mount of its own, with a lost+found in it.
-                if (VolumeName.isValid(guest.getFileName().toString())) {
-                    guests.add(guest.getFileName().toString());
-                }
-            }
-        }
-        guests.sort(null);
-        return guests;
+                .filter(VolumeName::isValid)
+                .toList();
     }
 
     @Override

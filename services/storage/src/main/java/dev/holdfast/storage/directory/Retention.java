@@ -1,11 +1,11 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,10 +47,8 @@ final class Retention {
     private Set<String> commonWithOthers() throws IOException {
         Set<String> common = new HashSet<>();
         if (Files.isDirectory(volume.layout.common())) {
-            try (DirectoryStream<Path> nodes = Files.newDirectoryStream(volume.layout.common())) {
-                for (Path node : nodes) {
-                    common.add(Files.readString(node).trim());
-                }
+            for (Path node : FileTree.children(volume.layout.common())) {
+                common.add(Files.readString(node).trim());
             }
         }
         return common;

@@ -7,7 +7,6 @@ import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,8 +29,8 @@ final class SnapshotStore {
     /** Oldest first. A snapshot whose manifest is damaged is not complete and not listed. */
     List<StoredSnapshot> list(Path home) throws IOException {
         List<StoredSnapshot> found = new ArrayList<>();
-        for (Path folder : folders(home)) {
-            summary(folder).ifPresent(found::add);
+        if (Files.isDirectory(home)) {
+            FileTree.children(home).forEach(folder -> summary(folder).ifPresent(found::add));
         }
         found.sort(null);
         return found;
@@ -93,15 +92,5 @@ final class SnapshotStore {
         } catch (IOException notComplete) {
             return Optional.empty();
         }
-    }
-
-    private static List<Path> folders(Path home) throws IOException {
-        List<Path> folders = new ArrayList<>();
-        if (Files.isDirectory(home)) {
-            try (DirectoryStream<Path> stream = Files.newDirectoryStream(home)) {
-                stream.forEach(folders::add);
-            }
-        }
-        return folders;
     }
 }

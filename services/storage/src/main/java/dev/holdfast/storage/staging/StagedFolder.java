@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
@@ -44,21 +43,18 @@ final class StagedFolder implements StagedVolume {
     @Override
     public void complete() throws IOException {
         bringToDisk();
-        Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
-        Durable.sync(whole.getParent());
+        Durable.rename(partial, whole);
     }
 
     /** A few files by themselves: a whole file system may hold much that nobody here waits for. */
     private void bringToDisk() throws IOException {
-        try (var content = Files.list(partial)) {
-            List<Path> found = content.toList();
-            if (found.stream().anyMatch(each -> !Files.isRegularFile(each, NOFOLLOW_LINKS))) {
-                FileSystemSync.of(partial);
-                return;
-            }
-            for (Path file : found) {
-                Durable.sync(file);
-            }
+        List<Path> found = FileTree.children(partial);
+        if (found.stream().anyMatch(each -> !Files.isRegularFile(each, NOFOLLOW_LINKS))) {
+            FileSystemSync.of(partial);
+            return;
+        }
+        for (Path file : found) {
+            Durable.sync(file);
         }
         Durable.sync(partial);
     }
@@ -79,9 +75,7 @@ final class StagedFolder implements StagedVolume {
             return false;
         }
         markNew(whole);
-        Files.move(whole, live, StandardCopyOption.ATOMIC_MOVE);
-        Durable.sync(live.getParent());
-        Durable.sync(whole.getParent());
+        Durable.rename(whole, live);
         return true;
     }
 
