@@ -243,10 +243,10 @@ final class GuestWorker implements AutoCloseable {
                 if (!alive) {
                     answers("the probe is refused: " + reason);
                 }
-                isAlive(LifeSign.REFUSES, reason);
+                reports.accept(duty.alive(LifeSign.REFUSES, reason));
             }
-            case ProbeNews.Works(String detail) -> isAlive(LifeSign.WORKS, program.standsStill().orElse(detail));
-            case ProbeNews.Reboots(String detail) -> isAlive(LifeSign.REBOOTS, detail);
+            case ProbeNews.Works(String detail) -> reports.accept(duty.alive(LifeSign.WORKS, program.standsStill().orElse(detail)));
+            case ProbeNews.Reboots(String detail) -> reports.accept(duty.alive(LifeSign.REBOOTS, detail));
             case ProbeNews.Down(String reason) -> reports.accept(
                     duty.health(false, program.standsStill().orElse(reason), probing.silentFor().orElse(null)));
         }
@@ -255,10 +255,6 @@ final class GuestWorker implements AutoCloseable {
     private void answers(String detail) {
         program.answers();
         reports.accept(duty.health(true, detail, null));
-    }
-
-    private void isAlive(LifeSign sign, String detail) {
-        reports.accept(duty.alive(sign, detail));
     }
 
     private void stopIt(StopGuest order, StartGuest present) {

@@ -40,18 +40,11 @@ public record Hello(
         }
     }
 
-    /** Of a guest whose volume has its name. */
-    public Hello(
-            String guest, long epoch, String source, Incarnation sourceIncarnation, String target,
-            Incarnation targetIncarnation, String snapshot, List<String> bases, Optional<Ancestor> ancestor) {
-        this(guest, epoch, source, sourceIncarnation, target, targetIncarnation, snapshot, bases, ancestor, guest);
-    }
-
-    /** One that does not say what its volume goes back to. */
+    /** Of a guest whose volume has its name; it does not say what that goes back to. */
     public Hello(
             String guest, long epoch, String source, Incarnation sourceIncarnation, String target,
             Incarnation targetIncarnation, String snapshot, List<String> bases) {
-        this(guest, epoch, source, sourceIncarnation, target, targetIncarnation, snapshot, bases, Optional.empty());
+        this(guest, epoch, source, sourceIncarnation, target, targetIncarnation, snapshot, bases, Optional.empty(), guest);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The target's side: takes connections of owners, by socket or from within this process, one thread each. */
 public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
@@ -48,30 +49,16 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
     }
 
     private final Config config;
-    private final VolumeDriver driver;
-    private final NewerReplica newer;
-    private final ReplicaFloors floors;
-    private final InFlightReceives receives;
-    private final Optional<MemoryTaker> memories;
+    private final Function<Connection, Receiver> receivers;
     private final Consumer<ReceiveEvent> events;
     private final ServerSocket listening;
     private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
-    private ReplicaServer(
-            Config config,
-            VolumeDriver driver,
-            ReplicaFloors floors,
-            InFlightReceives receives,
-            Optional<MemoryTaker> memories,
-            Consumer<ReceiveEvent> events)
+    private ReplicaServer(Config config, Function<Connection, Receiver> receivers, Consumer<ReceiveEvent> events)
             throws IOException {
         this.config = config;
-        this.driver = driver;
-        this.newer = new NewerReplica(driver);
-        this.floors = floors;
-        this.receives = receives;
-        this.memories = memories;
+        this.receivers = receivers;
         this.events = events;
         this.listening = new ServerSocket();
         listening.setReuseAddress(true);
@@ -104,7 +91,9 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
             Optional<MemoryTaker> memories,
             Consumer<ReceiveEvent> events)
             throws IOException {
-        ReplicaServer server = new ReplicaServer(config, driver, floors, receives, memories, events);
+        NewerReplica newer = new NewerReplica(driver);
+        ReplicaServer server = new ReplicaServer(
+                config, from -> new Receiver(config, driver, newer, floors, receives, memories, events, from), events);
         // Not a virtual one: once in some hundred closes, JDK 25 then leaves the socket open to connections nobody takes.
         Thread.ofPlatform().daemon().name("replica-server").start(server::accept);
         return server;
@@ -143,7 +132,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
         // Not a virtual one: it writes to a command or a disk, and would need another thread for each write.
         Thread.ofPlatform().daemon().name("receive").start(() -> {
             try (connection; Connection accepted = config.admission().accept(connection)) {
-                new Receiver(config, driver, newer, floors, receives, memories, events, accepted).run(room);
+                receivers.apply(accepted).run(room);
             } catch (IOException noHandshake) {
                 events.accept(new ReceiveEvent.Refused(
                         connection.name(), new Refusal(Refusal.Reason.GARBAGE, "TLS: " + noHandshake.getMessage())));

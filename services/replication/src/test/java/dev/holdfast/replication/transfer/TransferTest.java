@@ -124,7 +124,7 @@ class TransferTest {
         owner = before;
         StoredSnapshot next = owner.snapshot(3, 1);
         Hello hello = new Hello(Store.GUEST, 3, "a", Store.LIFE, "b", Store.LIFE, next.id(),
-                sender(LONG).bases(Store.GUEST, next.id()), Optional.of(new Ancestor(1, 1)));
+                sender(LONG).bases(Store.GUEST, next.id()), Optional.of(new Ancestor(1, 1)), Store.GUEST);
 
         SendOutcome outcome = sender(LONG).send(way().to(serve(target, LONG)), hello, bytes -> {});
 
