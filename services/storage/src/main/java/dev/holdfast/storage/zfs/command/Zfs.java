@@ -23,9 +23,7 @@ public interface Zfs {
         try {
             return Optional.of(run(command));
         } catch (ZfsFailed failed) {
-            if (!failed.saysAny(harmless)) {
-                throw failed;
-            }
+            failed.throwUnless(harmless);
             return Optional.empty();
         }
     }
@@ -40,10 +38,12 @@ public interface Zfs {
     default boolean runOnceFree(List<String> command, String... harmless) throws IOException {
         for (int left = 20; ; left--) {
             try {
-                return tryRun(command, harmless).isPresent();
+                run(command);
+                return true;
             } catch (ZfsFailed failed) {
                 if (left == 0 || !failed.says("busy")) {
-                    throw failed;
+                    failed.throwUnless(harmless);
+                    return false;
                 }
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
             }

@@ -68,4 +68,10 @@ public final class ZfsFailed extends IOException {
     public boolean saysAny(String... reasons) {
         return Stream.of(reasons).anyMatch(this::says);
     }
+
+    void throwUnless(String... harmless) throws ZfsFailed {
+        if (!saysAny(harmless)) {
+            throw this;
+        }
+    }
 }
