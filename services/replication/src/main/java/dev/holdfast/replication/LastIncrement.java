@@ -96,9 +96,9 @@ final class LastIncrement {
     }
 
     private SnapshotOutcome take(ReplicateFinal order) throws IOException {
+        long sequence = driver.nextSequence(order.storageName(), order.epoch());
         return driver.snapshot(new SnapshotRequest(
-                order.storageName(), order.epoch(), driver.nextSequence(order.storageName(), order.epoch()), owner.node(), owner.incarnation(), clock,
-                Pause.NOT_RUNNING, ANY_TIME));
+                order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, Pause.NOT_RUNNING, ANY_TIME));
     }
 
     private void send(ReplicateFinal order, Snapshot last) throws InterruptedException {

@@ -21,7 +21,8 @@ public final class PipeCapacity {
     private static final int O_RDWR_CLOEXEC = 02 | 02000000;
 
     private static final MethodHandle OPEN = Linkage.call(
-            "open", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT), Linker.Option.firstVariadicArg(2));
+            "open", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
+            Linker.Option.firstVariadicArg(2));
     private static final MethodHandle FCNTL = Linkage.call(
             "fcntl",
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),

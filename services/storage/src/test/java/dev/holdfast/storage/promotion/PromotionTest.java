@@ -119,7 +119,8 @@ class PromotionTest {
     void aVolumeThatALocalProcessUsesIsNeverTouched() throws Exception {
         Map<String, String> before = FileTrees.describe(owner.live());
         Promotion promotion = new Promotion(
-                owner.driver, new VolumeGate(Store.LIFE, owner.floors, (guest, within) -> true, guest -> Optional.of("pid 17"), Steps.NONE));
+                owner.driver,
+                new VolumeGate(Store.LIFE, owner.floors, (guest, within) -> true, guest -> Optional.of("pid 17"), Steps.NONE));
 
         Promotion.Outcome outcome = promotion.run(new Command(Store.GUEST, 2, Store.LIFE, Optional.empty()));
 

@@ -97,7 +97,8 @@ class SupersessionTest {
     @Test
     void aVolumeInUseIsNotTouched() throws Exception {
         Supersession supersession = new Supersession(
-                owner.driver, new VolumeGate(Store.LIFE, owner.floors, (guest, within) -> true, guest -> Optional.of("pid 17"), Steps.NONE));
+                owner.driver,
+                new VolumeGate(Store.LIFE, owner.floors, (guest, within) -> true, guest -> Optional.of("pid 17"), Steps.NONE));
 
         Supersession.Outcome outcome = supersession.run(new Command(Store.GUEST, 2, Store.LIFE, promoted.id()));
 

@@ -310,8 +310,9 @@ class SnapshotTest {
     /** Sizes of the files of all snapshots; what they share counts once. */
     private long stored() throws IOException {
         Map<Object, Long> sizes = new HashMap<>();
-        try (Stream<Path> all = Files.walk(store.guestFolder().resolve("snapshots"))) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
+        Path snapshots = store.guestFolder().resolve("snapshots");
+        try (Stream<Path> all = Files.walk(store.guestFolder())) {
+            for (Path file : all.filter(each -> each.startsWith(snapshots) && Files.isRegularFile(each)).toList()) {
                 sizes.put(Files.getAttribute(file, "unix:ino"), Files.size(file));
             }
         }
