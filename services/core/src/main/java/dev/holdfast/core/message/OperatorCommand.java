@@ -39,127 +39,8 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
         }
     }
 
-    /** Declares or changes a guest; the specification itself is on {@code guest.specs} with the same id. */
-    public record DeclareGuest(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /**
-     * Stops a guest and forgets it. Its volumes stay on the nodes.
-     *
-     * @param leaveRunning true to leave it running where it runs: it is forgotten once it has ended by itself
-     */
-    public record RemoveGuest(String guest, boolean leaveRunning) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Wants the guest running. */
-    public record RequestStart(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Wants the guest stopped. */
-    public record RequestStop(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Wants the guest stopped, and gives up whatever it is in: an error, a move, a wait. */
-    public record RequestDisable(String guest) implements Request {
-
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Wants nothing to be decided about the guest, until another state is requested. */
-    public record RequestIgnore(String guest) implements Request {
-
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /**
-     * Moves a running guest in an orderly way, without loss; one that is stopped goes there when it is started.
-     *
-     * @param to the node to move to; null lets placement choose
-     */
-    public record Switchover(String guest, String to) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Ends the error state of a guest after a person has looked at it. */
-    public record ClearGuest(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Accepts the loss that the guest's GuestWaiting states: the freshest replica may be promoted. */
-    public record AcceptLoss(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Has the running guest copied now, whatever its interval and whether or not its replication is paused. */
-    public record RequestReplication(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Has the running guest copied no more, also on whichever node it runs next, until ResumeReplication. */
-    public record PauseReplication(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** Has the guest copied again, as its specification says. */
-    public record ResumeReplication(String guest) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /**
-     * Deletes a divergent branch of the guest for good.
-     *
-     * @param node the node that keeps it
-     * @param aside its name there
-     */
-    public record DropDivergent(String guest, String node, String aside) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
-
-    /** What is asked about the work of a person on a guest. */
-    public sealed interface GuestMaintenanceRequest extends Request {
+    /** What is asked of a guest. */
+    public sealed interface GuestRequest extends Request {
 
         String guest();
 
@@ -168,6 +49,61 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
             return guest();
         }
     }
+
+    /** Declares or changes a guest; the specification itself is on {@code guest.specs} with the same id. */
+    public record DeclareGuest(String guest) implements GuestRequest {}
+
+    /**
+     * Stops a guest and forgets it. Its volumes stay on the nodes.
+     *
+     * @param leaveRunning true to leave it running where it runs: it is forgotten once it has ended by itself
+     */
+    public record RemoveGuest(String guest, boolean leaveRunning) implements GuestRequest {}
+
+    /** Wants the guest running. */
+    public record RequestStart(String guest) implements GuestRequest {}
+
+    /** Wants the guest stopped. */
+    public record RequestStop(String guest) implements GuestRequest {}
+
+    /** Wants the guest stopped, and gives up whatever it is in: an error, a move, a wait. */
+    public record RequestDisable(String guest) implements GuestRequest {}
+
+    /** Wants nothing to be decided about the guest, until another state is requested. */
+    public record RequestIgnore(String guest) implements GuestRequest {}
+
+    /**
+     * Moves a running guest in an orderly way, without loss; one that is stopped goes there when it is started.
+     *
+     * @param to the node to move to; null lets placement choose
+     */
+    public record Switchover(String guest, String to) implements GuestRequest {}
+
+    /** Ends the error state of a guest after a person has looked at it. */
+    public record ClearGuest(String guest) implements GuestRequest {}
+
+    /** Accepts the loss that the guest's GuestWaiting states: the freshest replica may be promoted. */
+    public record AcceptLoss(String guest) implements GuestRequest {}
+
+    /** Has the running guest copied now, whatever its interval and whether or not its replication is paused. */
+    public record RequestReplication(String guest) implements GuestRequest {}
+
+    /** Has the running guest copied no more, also on whichever node it runs next, until ResumeReplication. */
+    public record PauseReplication(String guest) implements GuestRequest {}
+
+    /** Has the guest copied again, as its specification says. */
+    public record ResumeReplication(String guest) implements GuestRequest {}
+
+    /**
+     * Deletes a divergent branch of the guest for good.
+     *
+     * @param node the node that keeps it
+     * @param aside its name there
+     */
+    public record DropDivergent(String guest, String node, String aside) implements GuestRequest {}
+
+    /** What is asked about the work of a person on a guest. */
+    public sealed interface GuestMaintenanceRequest extends GuestRequest {}
 
     /**
      * A person works on the guest: its probe only reports. The loss of its node is still failed over.
@@ -180,15 +116,7 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     public record EndGuestMaintenance(String guest) implements GuestMaintenanceRequest {}
 
     /** What is asked about the name or the data of a guest. */
-    public sealed interface StorageRequest extends Request {
-
-        String guest();
-
-        @Override
-        default String target() {
-            return guest();
-        }
-    }
+    public sealed interface StorageRequest extends GuestRequest {}
 
     /**
      * Gives the guest another name.
@@ -208,15 +136,7 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     public record ReplaceVolume(String guest, String node, String backup, String label) implements StorageRequest {}
 
     /** What is asked about a guest's backups. It changes nothing of what runs where. */
-    public sealed interface BackupCommand extends Request {
-
-        String guest();
-
-        @Override
-        default String target() {
-            return guest();
-        }
-    }
+    public sealed interface BackupCommand extends GuestRequest {}
 
     /**
      * Has the guest replicated and then backed up now. Ends with a {@code BackupFiled}, {@code BackupFailureFiled} or
@@ -261,12 +181,7 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
      *
      * @param maxLoss the guest's newest copy elsewhere must not be older; null for twice its replication interval
      */
-    public record DrillGuest(String guest, Duration maxLoss) implements Request {
-        @Override
-        public String target() {
-            return guest;
-        }
-    }
+    public record DrillGuest(String guest, Duration maxLoss) implements GuestRequest {}
 
     /**
      * Asks whether the loss of the node may be rehearsed now. It changes nothing: whoever asks takes the node's power

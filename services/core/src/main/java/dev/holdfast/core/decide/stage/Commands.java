@@ -28,6 +28,7 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Operators' commands: each is accepted or refused with a reason, in the turn that reads it. */
 public final class Commands {
@@ -46,79 +47,58 @@ public final class Commands {
         switch (command.request()) {
             case OperatorCommand.AttentionRequest request ->
                 answer(turn, command, AttentionCommands.answer(turn, command, request));
-            case OperatorCommand.BackupCommand request ->
-                onGuest(turn, command, request.guest(), (t, guest) -> BackupRequests.answer(t, guest, command));
-            case OperatorCommand.GuestMaintenanceRequest request ->
-                onGuest(turn, command, request.guest(), (t, guest) -> GuestMaintenance.answer(t, guest, command));
-            case OperatorCommand.FenceRequest request ->
-                onNode(turn, command, request.node(), (t, node) -> FenceCommands.answer(t, node, command));
-            case OperatorCommand.TestWatchdog test ->
-                onNode(turn, command, test.node(), (t, node) -> WatchdogRules.answer(t, node, command));
-            case OperatorCommand.RenameGuest rename ->
-                onGuest(turn, command, rename.guest(), (t, guest) -> Renames.answer(t, guest, rename));
-            case OperatorCommand.ReplaceVolume replace -> onGuest(
-                    turn, command, replace.guest(), (t, guest) -> Restores.answer(t, guest, replace, command.who()));
+            case OperatorCommand.BackupCommand _ -> onGuest(turn, command, guest -> BackupRequests.answer(turn, guest, command));
+            case OperatorCommand.GuestMaintenanceRequest _ ->
+                onGuest(turn, command, guest -> GuestMaintenance.answer(turn, guest, command));
+            case OperatorCommand.FenceRequest _ -> onNode(turn, command, node -> FenceCommands.answer(turn, node, command));
+            case OperatorCommand.TestWatchdog _ -> onNode(turn, command, node -> WatchdogRules.answer(turn, node, command));
+            case OperatorCommand.RenameGuest rename -> onGuest(turn, command, guest -> Renames.answer(turn, guest, rename));
+            case OperatorCommand.ReplaceVolume replace ->
+                onGuest(turn, command, guest -> Restores.answer(turn, guest, replace, command.who()));
             case OperatorCommand.DeleteGuestData delete -> answer(turn, command, Deletions.answer(turn, delete.guest()));
-            case OperatorCommand.DeclareGuest declare -> { }
-            case OperatorCommand.ConfirmOff confirmed -> { }
-            case OperatorCommand.DrainNode drain -> onNode(turn, command, drain.node(), NodeCommands::drain);
-            case OperatorCommand.BeginMaintenance begin ->
-                onNode(turn, command, begin.node(), NodeCommands::beginMaintenance);
-            case OperatorCommand.EndMaintenance end -> onNode(turn, command, end.node(), NodeCommands::endMaintenance);
-            case OperatorCommand.ShutdownNode shutdown -> onNode(turn, command, shutdown.node(),
-                    (t, node) -> NodeCommands.shutdown(t, node, shutdown.policy().resolved(shutdown.reboot())));
-            case OperatorCommand.ReplaceNode replace -> onNode(turn, command, replace.node(),
-                    (t, node) -> NodeCommands.replace(t, node, replace.machine()));
-            case OperatorCommand.DrillNode drill -> onNode(
-                    turn, command, drill.node(), (t, node) -> DrillRule.answer(t.state(), node, drill.maxLoss()));
-            case OperatorCommand.DrillGuest drill -> onGuest(
-                    turn, command, drill.guest(), (t, guest) -> DrillRule.answer(t.state(), guest, drill.maxLoss()));
-            case OperatorCommand.RemoveGuest remove ->
-                onGuest(turn, command, remove.guest(), (t, guest) -> remove(t, guest, remove.leaveRunning()));
-            case OperatorCommand.RequestStart start -> onGuest(turn, command, start.guest(), Commands::start);
-            case OperatorCommand.RequestStop stop -> onGuest(turn, command, stop.guest(), Commands::stop);
-            case OperatorCommand.RequestDisable disable -> onGuest(turn, command, disable.guest(), Commands::disable);
-            case OperatorCommand.RequestIgnore ignore -> onGuest(turn, command, ignore.guest(), Commands::ignore);
-            case OperatorCommand.ClearGuest clear -> onGuest(turn, command, clear.guest(), Commands::clear);
-            case OperatorCommand.AcceptLoss accept -> onGuest(turn, command, accept.guest(), Commands::acceptLoss);
-            case OperatorCommand.RequestReplication now -> onGuest(
-                    turn, command, now.guest(), (t, guest) -> ReplicationCommands.now(t, guest, command.id()));
-            case OperatorCommand.PauseReplication pause -> onGuest(turn, command, pause.guest(),
-                    (t, guest) -> ReplicationCommands.pause(t, guest, command.who(), command.why()));
-            case OperatorCommand.ResumeReplication resume ->
-                onGuest(turn, command, resume.guest(), ReplicationCommands::resume);
-            case OperatorCommand.DropDivergent drop -> onGuest(turn, command, drop.guest(), (t, guest) ->
-                    ReplicationCommands.drop(t, guest, drop, command.who(), command.why()));
-            case OperatorCommand.Switchover move ->
-                onGuest(turn, command, move.guest(), (t, guest) -> switchover(t, guest, move.to()));
+            case OperatorCommand.DeclareGuest _, OperatorCommand.ConfirmOff _ -> { }
+            case OperatorCommand.DrainNode _ -> onNode(turn, command, node -> NodeCommands.drain(turn, node));
+            case OperatorCommand.BeginMaintenance _ -> onNode(turn, command, node -> NodeCommands.beginMaintenance(turn, node));
+            case OperatorCommand.EndMaintenance _ -> onNode(turn, command, node -> NodeCommands.endMaintenance(turn, node));
+            case OperatorCommand.ShutdownNode shutdown ->
+                onNode(turn, command, node -> NodeCommands.shutdown(turn, node, shutdown.policy().resolved(shutdown.reboot())));
+            case OperatorCommand.ReplaceNode replace ->
+                onNode(turn, command, node -> NodeCommands.replace(turn, node, replace.machine()));
+            case OperatorCommand.DrillNode drill -> onNode(turn, command, node -> DrillRule.answer(turn.state(), node, drill.maxLoss()));
+            case OperatorCommand.DrillGuest drill ->
+                onGuest(turn, command, guest -> DrillRule.answer(turn.state(), guest, drill.maxLoss()));
+            case OperatorCommand.RemoveGuest remove -> onGuest(turn, command, guest -> remove(turn, guest, remove.leaveRunning()));
+            case OperatorCommand.RequestStart _ -> onGuest(turn, command, guest -> start(turn, guest));
+            case OperatorCommand.RequestStop _ -> onGuest(turn, command, guest -> stop(turn, guest));
+            case OperatorCommand.RequestDisable _ -> onGuest(turn, command, guest -> disable(turn, guest));
+            case OperatorCommand.RequestIgnore _ -> onGuest(turn, command, guest -> ignore(turn, guest));
+            case OperatorCommand.ClearGuest _ -> onGuest(turn, command, guest -> clear(turn, guest));
+            case OperatorCommand.AcceptLoss _ -> onGuest(turn, command, guest -> acceptLoss(turn, guest));
+            case OperatorCommand.RequestReplication _ ->
+                onGuest(turn, command, guest -> ReplicationCommands.now(turn, guest, command.id()));
+            case OperatorCommand.PauseReplication _ ->
+                onGuest(turn, command, guest -> ReplicationCommands.pause(turn, guest, command.who(), command.why()));
+            case OperatorCommand.ResumeReplication _ -> onGuest(turn, command, guest -> ReplicationCommands.resume(turn, guest));
+            case OperatorCommand.DropDivergent drop ->
+                onGuest(turn, command, guest -> ReplicationCommands.drop(turn, guest, drop, command.who(), command.why()));
+            case OperatorCommand.Switchover move -> onGuest(turn, command, guest -> switchover(turn, guest, move.to()));
         }
     }
 
-    /** What one verb does to a known guest. */
-    private interface Verb {
-
-        /** Decides, and says in a sentence what will happen, or refuses. */
-        Answer on(Turn turn, GuestState guest);
-    }
-
-    /** What one verb does to a known node. */
-    interface NodeVerb {
-
-        /** Decides, and says in a sentence what will happen, or refuses. */
-        Answer on(Turn turn, NodeState node);
-    }
-
-    private static void onGuest(Turn turn, OperatorCommand command, String name, Verb verb) {
+    /** @param verb decides for a known guest, and says in a sentence what will happen, or refuses */
+    private static void onGuest(Turn turn, OperatorCommand command, Function<GuestState, Answer> verb) {
+        String name = command.request().target();
         GuestState guest = turn.state().guests().get(name);
         Answer answer = guest == null
                 ? Answer.no("no guest '" + name + "'; the guests are " + turn.state().guests().keySet())
-                : verb.on(turn, guest);
+                : verb.apply(guest);
         answer(turn, command, answer);
     }
 
-    private static void onNode(Turn turn, OperatorCommand command, String name, NodeVerb verb) {
+    private static void onNode(Turn turn, OperatorCommand command, Function<NodeState, Answer> verb) {
+        String name = command.request().target();
         answer(turn, command, turn.state().isNode(name)
-                ? verb.on(turn, turn.state().node(name))
+                ? verb.apply(turn.state().node(name))
                 : Answer.no(Answer.noNode(turn.state(), name)));
     }
 
