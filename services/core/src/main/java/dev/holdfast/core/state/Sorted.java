@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,7 +18,7 @@ public final class Sorted {
     private Sorted() {}
 
     /** The same map if it is such a copy already: state is copied with every beat. */
-    public static <V> SortedMap<String, V> map(Map<String, V> entries) {
+    public static <V> Map<String, V> map(Map<String, V> entries) {
         return tree(entries);
     }
 
@@ -33,7 +32,7 @@ public final class Sorted {
         return SortedTree.of(entries.size() > 1 ? sorted(entries) : entries);
     }
 
-    private static <V> SortedMap<String, V> sorted(Map<String, V> entries) {
+    private static <V> Map<String, V> sorted(Map<String, V> entries) {
         return entries instanceof TreeMap<String, V> tree && tree.comparator() == null ? tree : new TreeMap<>(entries);
     }
 
@@ -42,12 +41,12 @@ public final class Sorted {
     }
 
     /** The map with one entry put or replaced. */
-    public static <V> SortedMap<String, V> with(Map<String, V> entries, String key, V value) {
+    public static <V> Map<String, V> with(Map<String, V> entries, String key, V value) {
         return tree(entries).with(key, value);
     }
 
     /** The map without that key. */
-    public static <V> SortedMap<String, V> without(Map<String, V> entries, String key) {
+    public static <V> Map<String, V> without(Map<String, V> entries, String key) {
         return tree(entries).without(key);
     }
 

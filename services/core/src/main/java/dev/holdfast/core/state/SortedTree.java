@@ -5,14 +5,11 @@ import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A map in key order that nobody can change: a B+ tree. A changed copy shares all with the original but the way to one key, so it
@@ -22,7 +19,7 @@ import java.util.TreeMap;
  * smaller keys, so a branch's first key says nothing. Empty subtrees are dropped and thin ones are not merged: the height is at
  * most that of the largest size the map had.
  */
-final class SortedTree<V> extends AbstractMap<String, V> implements SortedMap<String, V> {
+final class SortedTree<V> extends AbstractMap<String, V> {
 
     private static final int WIDTH = 32;
     private static final SortedTree<?> EMPTY = new SortedTree<>(new String[0], new Object[0], true, 0);
@@ -268,36 +265,6 @@ final class SortedTree<V> extends AbstractMap<String, V> implements SortedMap<St
     @Override
     public int hashCode() {
         return super.hashCode();
-    }
-
-    @Override
-    public Comparator<? super String> comparator() {
-        return null;
-    }
-
-    @Override
-    public SortedMap<String, V> subMap(String from, String to) {
-        return new TreeMap<>(this).subMap(from, to);
-    }
-
-    @Override
-    public SortedMap<String, V> headMap(String to) {
-        return new TreeMap<>(this).headMap(to);
-    }
-
-    @Override
-    public SortedMap<String, V> tailMap(String from) {
-        return new TreeMap<>(this).tailMap(from);
-    }
-
-    @Override
-    public String firstKey() {
-        return leaf ? keyList().getFirst() : child(0).firstKey();
-    }
-
-    @Override
-    public String lastKey() {
-        return leaf ? keyList().getLast() : child(slots.length - 1).lastKey();
     }
 
     /** The entries in key order. */

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SortedTest {
 
-    private static final SortedMap<String, Integer> BAC = Sorted.map(Map.of("b", 2, "a", 1, "c", 3));
+    private static final Map<String, Integer> BAC = Sorted.map(Map.of("b", 2, "a", 1, "c", 3));
 
     @Test
     void aCopyIsInKeyOrderAndEqualsWhatItIsACopyOf() {
@@ -47,19 +45,8 @@ class SortedTest {
 
     @Test
     void whatIsAskedOfAnEmptyMapIsAnswered() {
-        SortedMap<String, Integer> empty = Sorted.map(Map.of());
+        Map<String, Integer> empty = Sorted.map(Map.of());
         assertThat(empty).isEmpty();
         assertThat(empty.get("a")).isNull();
-        assertThatThrownBy(empty::firstKey).isInstanceOf(NoSuchElementException.class);
-        assertThatThrownBy(empty::lastKey).isInstanceOf(NoSuchElementException.class);
-    }
-
-    @Test
-    void itsPartsAreThoseOfASortedMap() {
-        assertThat(BAC.firstKey()).isEqualTo("a");
-        assertThat(BAC.lastKey()).isEqualTo("c");
-        assertThat(BAC.subMap("a", "c")).isEqualTo(Map.of("a", 1, "b", 2));
-        assertThat(BAC.headMap("b")).isEqualTo(Map.of("a", 1));
-        assertThat(BAC.tailMap("b")).isEqualTo(Map.of("b", 2, "c", 3));
     }
 }

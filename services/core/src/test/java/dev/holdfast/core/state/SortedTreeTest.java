@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,8 +16,8 @@ class SortedTreeTest {
 
     private final Random random = new Random(19);
     private final TreeMap<String, Object> expected = new TreeMap<>();
-    private SortedMap<String, Object> tree = Sorted.map(Map.of());
-    private SortedMap<String, Object> older = tree;
+    private Map<String, Object> tree = Sorted.map(Map.of());
+    private Map<String, Object> older = tree;
     private Map<String, Object> olderExpected = Map.of();
 
     @ParameterizedTest
@@ -73,10 +72,6 @@ class SortedTreeTest {
         assertThat(olderExpected).isEqualTo(older);
         assertThat(Sorted.keysNotSharedWith(tree, older)).isEqualTo(notShared(expected, olderExpected));
         assertThat(Sorted.keysNotSharedWith(older, tree)).isEqualTo(notShared(olderExpected, expected));
-        if (!expected.isEmpty()) {
-            assertThat(List.of(tree.firstKey(), tree.lastKey()))
-                    .containsExactly(expected.firstKey(), expected.lastKey());
-        }
         older = tree;
         olderExpected = new TreeMap<>(expected);
     }
