@@ -8,13 +8,9 @@ import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -121,9 +117,7 @@ public final class Mask {
             case String text -> text(text);
             case GuestSpec spec when masksPasswords -> rebuilt(MaskedSpec.of(spec, this::standIn));
             case Record record -> rebuilt(record);
-            case Optional<?> optional -> optional.map(this::value);
-            case Set<?> set -> new LinkedHashSet<>(all(set));
-            case Collection<?> list -> all(list);
+            case Collection<?> list -> list.stream().map(this::value).toList();
             case Map<?, ?> map -> {
                 Map<Object, Object> masked = new TreeMap<>();
                 map.forEach((key, each) -> masked.put(value(key), value(each)));
@@ -131,12 +125,6 @@ public final class Mask {
             }
             default -> value;
         };
-    }
-
-    private List<Object> all(Collection<?> values) {
-        List<Object> masked = new ArrayList<>();
-        values.forEach(each -> masked.add(value(each)));
-        return masked;
     }
 
     private Record rebuilt(Record record) {

@@ -3,17 +3,12 @@ package dev.holdfast.encoding.binding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 
-/**
- * A list, or a set. The elements of a set are written in Avro's order of the element's schema: the iteration order of
- * an immutable Java set differs from process to process, and equal values must give equal bytes.
- */
-record ArrayConversion(Schema schema, Conversion element, boolean asSet) implements Conversion {
+/** A list or another collection, in its own order. */
+record ArrayConversion(Schema schema, Conversion element) implements Conversion {
 
     @Override
     public Object toAvro(Object java) {
@@ -21,9 +16,6 @@ record ArrayConversion(Schema schema, Conversion element, boolean asSet) impleme
         List<Object> converted = new ArrayList<>(elements.size());
         for (Object value : elements) {
             converted.add(at(converted.size(), () -> element.requiredToAvro(value)));
-        }
-        if (asSet) {
-            converted.sort((a, b) -> GenericData.get().compare(a, b, schema.getElementType()));
         }
         return new GenericData.Array<>(schema, converted);
     }
@@ -35,7 +27,7 @@ record ArrayConversion(Schema schema, Conversion element, boolean asSet) impleme
         for (Object value : elements) {
             converted.add(at(converted.size(), () -> element.fromAvro(value)));
         }
-        return asSet ? set(converted) : Collections.unmodifiableList(converted);
+        return Collections.unmodifiableList(converted);
     }
 
     @Override
@@ -46,15 +38,7 @@ record ArrayConversion(Schema schema, Conversion element, boolean asSet) impleme
                 read.add(element.read(bytes));
             }
         }
-        return asSet ? set(read) : Collections.unmodifiableList(read);
-    }
-
-    private static Set<Object> set(List<Object> elements) {
-        Set<Object> set = new LinkedHashSet<>(elements);
-        if (set.size() < elements.size()) {
-            throw BindingException.of(elements, "must name each element once");
-        }
-        return Collections.unmodifiableSet(set);
+        return Collections.unmodifiableList(read);
     }
 
     private static Object at(int index, java.util.function.Supplier<Object> conversion) {

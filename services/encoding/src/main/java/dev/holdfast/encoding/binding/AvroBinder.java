@@ -11,7 +11,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.avro.Schema;
 
@@ -34,12 +33,8 @@ final class AvroBinder {
      * @throws BindingException if they do not go together
      */
     Conversion bind(Type type, Schema schema, DurationUnit unit) {
-        if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
-            return new Nullable(
-                    bind(generic.getActualTypeArguments()[0], withoutNull(schema), unit), nullAt(schema), true);
-        }
         if (schema.isUnion() && schema.isNullable()) {
-            return new Nullable(bindPresent(type, withoutNull(schema), unit), nullAt(schema), false);
+            return new Nullable(bindPresent(type, withoutNull(schema), unit), nullAt(schema));
         }
         return bindPresent(type, schema, unit);
     }
@@ -62,9 +57,8 @@ final class AvroBinder {
     private Conversion bindCollection(ParameterizedType type, Schema schema, DurationUnit unit) {
         Class<?> raw = (Class<?>) type.getRawType();
         Type[] arguments = type.getActualTypeArguments();
-        if (Collection.class.isAssignableFrom(raw) && schema.getType() == Schema.Type.ARRAY) {
-            Conversion element = bind(arguments[0], schema.getElementType(), unit);
-            return new ArrayConversion(schema, element, Set.class.isAssignableFrom(raw));
+        if (raw.isAssignableFrom(List.class) && schema.getType() == Schema.Type.ARRAY) {
+            return new ArrayConversion(schema, bind(arguments[0], schema.getElementType(), unit));
         }
         if (Map.class.isAssignableFrom(raw) && schema.getType() == Schema.Type.MAP && arguments[0] == String.class) {
             return new MapConversion(bind(arguments[1], schema.getValueType(), unit));
@@ -190,9 +184,6 @@ final class AvroBinder {
     }
 
     private static Schema withoutNull(Schema schema) {
-        if (!schema.isUnion()) {
-            throw BindingException.of("", "a value that may be missing needs a union with null, not " + schema);
-        }
         List<Schema> present =
                 schema.getTypes().stream().filter(branch -> branch.getType() != Schema.Type.NULL).toList();
         return present.size() == 1 ? present.getFirst() : Schema.createUnion(present);

@@ -1,28 +1,20 @@
 package dev.holdfast.encoding.binding;
 
-import java.util.Optional;
-
 /**
- * A value that may be missing: null in Java and in Avro, or an empty Optional.
+ * A value that may be missing: null in Java and in Avro.
  *
  * @param present without null; one of several records if the union has more than one other branch
  * @param nullAt which branch of the union is null
  */
-record Nullable(Conversion present, int nullAt, boolean asOptional) implements Conversion {
+record Nullable(Conversion present, int nullAt) implements Conversion {
 
     @Override
     public Object toAvro(Object java) {
-        Object value = asOptional && java != null ? ((Optional<?>) java).orElse(null) : java;
-        return value == null ? null : present.toAvro(value);
+        return java == null ? null : present.toAvro(java);
     }
 
     @Override
     public Object read(AvroBytes bytes) {
-        Object value = readPresent(bytes);
-        return asOptional ? Optional.ofNullable(value) : value;
-    }
-
-    private Object readPresent(AvroBytes bytes) {
         if (present instanceof UnionConversion union) {
             int index = bytes.readIndex(union.branches() + 1);
             return index == nullAt ? null : union.read(bytes, index > nullAt ? index - 1 : index);
@@ -32,7 +24,6 @@ record Nullable(Conversion present, int nullAt, boolean asOptional) implements C
 
     @Override
     public Object fromAvro(Object avro) {
-        Object value = avro == null ? null : present.fromAvro(avro);
-        return asOptional ? Optional.ofNullable(value) : value;
+        return avro == null ? null : present.fromAvro(avro);
     }
 }

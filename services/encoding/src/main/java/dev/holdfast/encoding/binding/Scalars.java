@@ -3,7 +3,6 @@ package dev.holdfast.encoding.binding;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.avro.Schema;
@@ -41,8 +40,6 @@ final class Scalars {
     private static final Conversion INSTANT = new Pair(
             value -> millis((Instant) value), value -> Instant.ofEpochMilli((long) value),
             bytes -> Instant.ofEpochMilli(bytes.readLong()));
-    private static final Conversion ID = new Pair(
-            Object::toString, value -> uuid(value.toString()), bytes -> uuid(bytes.readString()));
 
     /** The conversion between the two, or null if the Java type is no scalar. */
     static Conversion of(Class<?> type, Schema schema, DurationUnit unit) {
@@ -51,9 +48,6 @@ final class Scalars {
         }
         if (type == Instant.class) {
             return expect(INSTANT, type, schema, Schema.Type.LONG, "timestamp-millis");
-        }
-        if (type == UUID.class) {
-            return expect(ID, type, schema, Schema.Type.STRING, "uuid");
         }
         if (type == String.class) {
             return expect(STRING, type, schema, Schema.Type.STRING, null);
@@ -89,7 +83,7 @@ final class Scalars {
     private static Conversion expect(
             Conversion conversion, Class<?> type, Schema schema, Schema.Type wanted, String logical) {
         boolean fits = schema.getType() == wanted
-                && (logical == null ? true : logical.equals(schema.getProp("logicalType")));
+                && (logical == null || logical.equals(schema.getProp("logicalType")));
         if (!fits) {
             String name = wanted.getName() + (logical == null ? "" : " with logicalType " + logical);
             throw BindingException.of("", type.getSimpleName() + " needs " + name + ", the schema says " + schema);
@@ -110,14 +104,6 @@ final class Scalars {
             return instant.toEpochMilli();
         } catch (ArithmeticException e) {
             throw BindingException.of(instant, "does not fit into 64 bits of milliseconds", e);
-        }
-    }
-
-    private static UUID uuid(String text) {
-        try {
-            return UUID.fromString(text);
-        } catch (IllegalArgumentException e) {
-            throw BindingException.of(text, "is no UUID", e);
         }
     }
 

@@ -10,9 +10,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
@@ -42,8 +39,8 @@ class BindingTest {
 
     record Everything(
             boolean flag, int count, long offset, double rate, String name, byte[] raw, Duration lease, Duration sentAt,
-            Instant at, UUID id, Colour colour, Seen seen, Shape shape, List<Seen> list, Set<String> set,
-            Map<String, Long> running, Map<String, Duration> clocks, String maybe, Optional<Duration> grace) {}
+            Instant at, Colour colour, Seen seen, Shape shape, List<Seen> list,
+            Map<String, Long> running, Map<String, Duration> clocks, String maybe, Duration grace) {}
 
     record Lease(Duration lease) {}
 
@@ -58,14 +55,12 @@ class BindingTest {
               {"name": "name", "type": "string"}, {"name": "raw", "type": "bytes"},
               {"name": "leaseMs", "type": "long"}, {"name": "sentAtNs", "type": "long"},
               {"name": "at", "type": {"type": "long", "logicalType": "timestamp-millis"}},
-              {"name": "id", "type": {"type": "string", "logicalType": "uuid"}},
               {"name": "colour", "type": {"type": "enum", "name": "Colour", "symbols": ["RED", "GREEN"]}},
               {"name": "seen", "type": %s},
               {"name": "shape", "type": [
                 {"type": "record", "name": "Circle", "fields": [{"name": "radius", "type": "double"}]},
                 {"type": "record", "name": "ShapeNothing", "fields": []}]},
               {"name": "list", "type": {"type": "array", "items": "Seen"}},
-              {"name": "set", "type": {"type": "array", "items": "string"}},
               {"name": "running", "type": {"type": "map", "values": "long"}},
               {"name": "clocksNs", "type": {"type": "map", "values": "long"}},
               {"name": "maybe", "type": ["null", "string"]},
@@ -73,11 +68,11 @@ class BindingTest {
 
     private static final Instant NOON = Instant.parse("2026-11-23T12:00:00.123Z");
 
-    private static Everything everything(Shape shape, String maybe, Optional<Duration> grace) {
+    private static Everything everything(Shape shape, String maybe, Duration grace) {
         return new Everything(
                 true, -7, Long.MAX_VALUE, 0.001, "Zoë", new byte[] {0, -1}, Duration.ofSeconds(7),
-                Duration.ofNanos(123_456_789_123L), NOON, new UUID(1, 2), Colour.GREEN, seen(3), shape,
-                List.of(seen(1), seen(2)), Set.of("b", "a", "c"), Map.of("db", 4L), Map.of("a", Duration.ofNanos(5)),
+                Duration.ofNanos(123_456_789_123L), NOON, Colour.GREEN, seen(3), shape,
+                List.of(seen(1), seen(2)), Map.of("db", 4L), Map.of("a", Duration.ofNanos(5)),
                 maybe, grace);
     }
 
@@ -89,15 +84,15 @@ class BindingTest {
     void everyKindOfComponentComesBackAsItWas() throws IOException {
         Binding<Everything> binding = Binding.of(Everything.class, EVERYTHING);
         for (Everything one : List.of(
-                everything(new Shape.Circle(1.5), "here", Optional.of(Duration.ofMillis(20))),
-                everything(new Shape.Nothing(), null, Optional.empty()))) {
+                everything(new Shape.Circle(1.5), "here", Duration.ofMillis(20)),
+                everything(new Shape.Nothing(), null, null))) {
             Everything back = binding.fromAvro(throughBytes(binding.toAvro(one)));
             assertThat(back).usingRecursiveComparison().isEqualTo(one);
         }
     }
 
     @Test
-    void equalRecordsGiveEqualBytesWhateverTheOrderOfTheirMapsAndSets() throws IOException {
+    void equalRecordsGiveEqualBytesWhateverTheOrderOfTheirMaps() throws IOException {
         Map<String, Seen> forth = new LinkedHashMap<>();
         Map<String, Seen> back = new LinkedHashMap<>();
         for (int i = 0; i < 100; i++) {
