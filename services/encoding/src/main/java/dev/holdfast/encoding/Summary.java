@@ -9,7 +9,6 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
-import java.util.Locale;
 
 /** The one line that stands first in every value. */
 final class Summary {
@@ -51,7 +50,7 @@ final class Summary {
 
     private static String text(NodeState node) {
         return node.name() + (node.incarnation() == null ? "" : "/" + node.incarnation()) + " "
-                + node.liveness().name().toLowerCase(Locale.ROOT)
+                + node.liveness().word()
                 + (node.whyNoGuests() == null ? "" : ", " + node.whyNoGuests());
     }
 

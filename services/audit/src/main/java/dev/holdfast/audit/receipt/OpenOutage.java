@@ -6,6 +6,7 @@ import dev.holdfast.audit.receipt.Receipt.Loss;
 import dev.holdfast.audit.receipt.Receipt.Phase;
 import dev.holdfast.audit.receipt.Receipt.Proof;
 import dev.holdfast.audit.receipt.Receipt.Step;
+import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
@@ -104,7 +105,7 @@ final class OpenOutage {
             case NodeFenced node when isFrom(node.node()) && node.incarnation().equals(from.incarnation()) -> {
                 fence = line;
                 fenced = before.node(node.node());
-                needed = fenced.silence().plus(before.settings().timing().margin());
+                needed = Silence.untilFenced(before, fenced);
                 ends(Step.FENCED, line);
             }
             case RunnerDischarged discharged when ended == null -> {

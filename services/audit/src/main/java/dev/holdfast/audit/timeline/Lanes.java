@@ -263,7 +263,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         }
 
         private static String says(NodeState node) {
-            return node.liveness().name().toLowerCase(java.util.Locale.ROOT)
+            return node.liveness().word()
                     + (node.whyNoGuests() == null ? "" : ", " + node.whyNoGuests());
         }
 

@@ -103,10 +103,7 @@ public final class WhatIf {
     }
 
     private static List<String> guests(ClusterState state, String node) {
-        return state.guests().values().stream()
-                .filter(guest -> guest.mayRunOn(node))
-                .map(GuestState::name)
-                .toList();
+        return state.guestsOn(node).stream().map(GuestState::name).toList();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.holdfast.audit.why;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.core.decide.StorageNames;
+import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.decide.placement.WhyNot;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -97,7 +97,7 @@ public final class Why {
     private static Told told(Past.Turn turn, JournalDecision decided) {
         ClusterState before = turn.before();
         Duration needed = decided.decision().event() instanceof NodeEvent.NodeFenced fenced
-                ? WhyNot.silenceUntilFenced(before, before.node(fenced.node()))
+                ? Silence.untilFenced(before, before.node(fenced.node()))
                 : null;
         String profile = before.settings() == null ? null : before.settings().timing().profile();
         return new Told(
@@ -157,7 +157,7 @@ public final class Why {
 
     private String standing(NodeState node) {
         return node.name() + (node.incarnation() == null ? "" : "/" + node.incarnation()) + " is "
-                + node.liveness().name().toLowerCase(Locale.ROOT)
+                + node.liveness().word()
                 + (node.whyNoGuests() == null ? "" : "; it takes no guests: " + node.whyNoGuests());
     }
 

@@ -88,7 +88,7 @@ final class FenceFold {
             NodeState node = state.node(name);
             NodeFencing fencing = NodeFencing.of(node);
             Map<String, LevelState> levels = new TreeMap<>();
-            for (FenceLevel level : settings == null ? List.<FenceLevel>of() : settings.levelsOf(name)) {
+            for (FenceLevel level : state.settings().levelsOf(name)) {
                 levels.put(
                         level.name(), fencing.levels().getOrDefault(level.name(), LevelState.untested(level.digest())));
             }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.message;
 
+import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.node.MeasuredGap;
@@ -124,6 +125,11 @@ public record ClusterSettings(
     /** The one of that name; empty if there is none, be it that it is a voter. */
     public Optional<NonVoter> nonVoter(String name) {
         return nonVoters.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** The node's fence levels, in order; none without power fencing. */
+    public List<FenceLevel> levelsOf(String node) {
+        return fencing == null ? List.of() : fencing.levelsOf(node);
     }
 
     /**

@@ -104,6 +104,19 @@ public record ClusterState(
         return live;
     }
 
+    /** Whether the cluster is frozen or has no quorum, so that nothing is started or moved. */
+    public boolean isHalted() {
+        return frozen != null || suspended;
+    }
+
+    /** Why it {@link #isHalted() is halted}, in words that decisions store; null if it is not. */
+    public String whyHalted() {
+        if (frozen != null) {
+            return "the cluster is frozen: " + frozen.reason();
+        }
+        return suspended ? "less than a majority of the voters is live" : null;
+    }
+
     /** Whether any guest is backed up. */
     public boolean hasBackups() {
         return table().hasBackups();
@@ -112,6 +125,11 @@ public record ClusterState(
     /** The guests that may run on the node, in the order of their names. */
     public List<GuestState> guestsOn(String node) {
         return table().on(node);
+    }
+
+    /** Whether the heartbeats of a node that may still run it name the guest. */
+    public boolean isNamedAsRunning(String guest) {
+        return nodes.values().stream().anyMatch(node -> node.mayRunWhatItNames() && node.running().containsKey(guest));
     }
 
     /** Whether a guest may still run on the node under an incarnation older than that one. */

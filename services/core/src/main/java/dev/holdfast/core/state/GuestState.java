@@ -151,6 +151,11 @@ public record GuestState(
         return false;
     }
 
+    /** Whether it wrote last on that node, and the volume is still there. */
+    public boolean hasNewestVolumeOn(String node) {
+        return lastWriter != null && lastWriter.node().equals(node) && liveCopies.contains(node);
+    }
+
     /** The node that it is on its way to, before its start is ordered there; null for none. */
     public String destination() {
         return switch (phase) {

@@ -1,5 +1,7 @@
 package dev.holdfast.core.state;
 
+import java.util.Locale;
+
 /**
  * What the log says of a node's current incarnation.
  *
@@ -20,5 +22,10 @@ public enum Liveness {
     /** Ended in an orderly way. */
     STOPPED,
     /** Proven unable to run anything: ignored for ever. */
-    FENCED
+    FENCED;
+
+    /** As sentences have it; decisions store some of them. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -44,7 +44,7 @@ public final class FailoverDrill {
         this.maxLoss = maxLoss;
         this.before = new SettingsReader(context.access()).state();
         this.node = victim(named, context.config().nodes(), before.guests());
-        this.hit = DrillRule.on(before, before.node(node));
+        this.hit = before.guestsOn(node);
         this.fenced = before.settings().timing().silenceUntilFenced();
         context.say(node + " will lose power and be fenced about " + Span.of(fenced) + " later (profile "
                 + before.settings().timing().profile() + ")" + (hit.isEmpty() ? "; no guest runs there" : ""));

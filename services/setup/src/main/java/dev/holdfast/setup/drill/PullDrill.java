@@ -1,6 +1,5 @@
 package dev.holdfast.setup.drill;
 
-import dev.holdfast.core.decide.placement.DrillRule;
 import dev.holdfast.core.message.OperatorCommand.DrillNode;
 import dev.holdfast.core.message.OperatorCommand.RequestReplication;
 import dev.holdfast.core.state.ClusterState;
@@ -55,7 +54,7 @@ public final class PullDrill {
      * @param silent whether its links are cut first, so that its peers see no reset
      */
     Outcome pull(String node, boolean silent) {
-        List<String> guests = names(DrillRule.on(stage.state(), stage.state().node(node)));
+        List<String> guests = names(stage.state().guestsOn(node));
         List<String> faults = new ArrayList<>();
         try (PowerCut power = new PowerCut(cluster, node, stage::say)) {
             Pulled pulled = silent ? power.pullInSilence() : power.pull();

@@ -4,7 +4,6 @@ import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,7 +38,7 @@ record Votes(int left, int voters, List<String> missing) {
 
     private static String whyNot(CostFacts facts, NodeState node) {
         if (!node.isLive()) {
-            return "is " + node.liveness().name().toLowerCase(Locale.ROOT);
+            return "is " + node.liveness().word();
         }
         if (node.shutdown() != null) {
             return "is being shut down, and counts again after its restart";

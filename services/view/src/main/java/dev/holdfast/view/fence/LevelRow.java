@@ -24,8 +24,7 @@ public record LevelRow(String node, FenceLevel level, LevelState state) {
 
     /** The rows of a node; at least one. */
     public static List<LevelRow> of(ClusterSettings settings, NodeState node) {
-        List<FenceLevel> levels =
-                settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
+        List<FenceLevel> levels = settings.levelsOf(node.name());
         return levels.isEmpty()
                 ? List.of(new LevelRow(node.name(), null, null))
                 : levels.stream()

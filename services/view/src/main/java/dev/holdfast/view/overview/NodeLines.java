@@ -11,7 +11,6 @@ import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.LastBeats;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -64,7 +63,7 @@ public final class NodeLines {
     }
 
     private static String state(Overview overview, NodeState node) {
-        String liveness = (node.isLive() && !overview.isCurrent() ? "was " : "") + node.liveness().name().toLowerCase(Locale.ROOT)
+        String liveness = (node.isLive() && !overview.isCurrent() ? "was " : "") + node.liveness().word()
                 + (isVoter(overview, node) ? "" : ", no voter")
                 + (PowerWords.now(node) == null ? "" : ", " + PowerWords.now(node));
         return node.whyNoGuests() == null ? liveness : liveness + ", " + node.whyNoGuests();

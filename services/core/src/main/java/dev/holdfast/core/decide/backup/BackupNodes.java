@@ -195,8 +195,6 @@ record BackupNodes(List<String> ranked, String obstacle) {
     }
 
     private static Comparator<String> leastBusyFirst(ClusterState state) {
-        return Comparator.comparingLong(node -> state.guests().values().stream()
-                .filter(guest -> guest.mayRunOn(node))
-                .count());
+        return Comparator.comparingLong(node -> state.guestsOn(node).size());
     }
 }

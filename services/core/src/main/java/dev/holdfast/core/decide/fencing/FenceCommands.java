@@ -27,7 +27,7 @@ public final class FenceCommands {
     private FenceCommands() {}
 
     public static Answer answer(Turn turn, NodeState node, OperatorCommand command) {
-        List<FenceLevel> levels = PowerRules.levelsOf(turn.state(), node.name());
+        List<FenceLevel> levels = turn.state().settings().levelsOf(node.name());
         if (levels.isEmpty()) {
             return Answer.no(node.name() + " has no fence level: give it one with 'holdfast fence set FILE'");
         }
@@ -51,7 +51,7 @@ public final class FenceCommands {
         ClusterState state = turn.state();
         if (!node.fencing().levels().containsKey(level)) {
             return Answer.no(node.name() + " has no level '" + level + "'; its levels are "
-                    + String.join(", ", PowerRules.names(PowerRules.levelsOf(state, node.name()))));
+                    + String.join(", ", PowerRules.names(state.settings().levelsOf(node.name()))));
         }
         Optional<String> refusal = anyBusy(state)
                 .or(() -> Optional.ofNullable(FenceTests.obstacle(state, node)))
@@ -120,10 +120,10 @@ public final class FenceCommands {
                         && !voter.name().equals(node.name())
                         && !NodeFencing.of(voter).isReadOff())
                 .count();
-        return PowerCuts.whyNoOrders(state) != null
+        return state.isHalted()
                         || Majority.reached(
                                 (int) staying, state.settings().voters().size())
-                ? PowerCuts.whyNoOrders(state)
+                ? state.whyHalted()
                 : "without " + node.name()
                         + " less than a majority of the voters is live, and no node could switch it on again";
     }
@@ -134,7 +134,7 @@ public final class FenceCommands {
             return Answer.no(FencingChangeRule.busy(node) + ": ask again when that is over");
         }
         PowerCut off = node.fencing().off();
-        List<String> levels = PowerRules.names(PowerRules.levelsOf(turn.state(), node.name())).stream()
+        List<String> levels = PowerRules.names(turn.state().settings().levelsOf(node.name())).stream()
                 .filter(level -> node.fencing().levels().get(level).isTested()
                         || off != null && off.levels().contains(level))
                 .toList();
@@ -147,7 +147,7 @@ public final class FenceCommands {
     }
 
     private static String noneUsable(ClusterState state, NodeState node) {
-        List<String> reasons = PowerRules.levelsOf(state, node.name()).stream()
+        List<String> reasons = state.settings().levelsOf(node.name()).stream()
                 .map(level -> level.name() + ": " + node.fencing().level(level).whyNotUsed())
                 .toList();
         return "no level of " + node.name() + " is used (" + String.join("; ", reasons)

@@ -76,7 +76,7 @@ final class FenceTests {
                 .filter(other -> !other.isLive() && (state.isVoter(other.name()) || other.mayRunWhatItNames()))
                 .findFirst()
                 .map(other -> other.name() + " is not live: an outlet that was never tested may belong to another node")
-                .orElseGet(() -> PowerCuts.whyNoOrders(state));
+                .orElseGet(state::whyHalted);
     }
 
     private void step() {

@@ -36,7 +36,7 @@ final class LevelVerification {
     static void run(Turn turn, String name) {
         NodeState node = turn.state().node(name);
         boolean beats = PowerRules.beatsNow(turn, node);
-        for (FenceLevel level : PowerRules.levelsOf(turn.state(), name)) {
+        for (FenceLevel level : turn.state().settings().levelsOf(name)) {
             LevelState known = node.fencing().levels().get(level.name());
             if (turn.input().body() instanceof ClusterSettings
                     && !known.digest().equals(level.digest())) {
@@ -118,7 +118,7 @@ final class LevelVerification {
     private static void judgeOtherBmcs(Turn turn, String name) {
         for (String other : turn.state().settings().nodes()) {
             if (!other.equals(name)) {
-                PowerRules.levelsOf(turn.state(), other).forEach(level -> judgeBmc(turn, other, level));
+                turn.state().settings().levelsOf(other).forEach(level -> judgeBmc(turn, other, level));
             }
         }
     }

@@ -89,16 +89,8 @@ final class PowerCuts {
         return fencer.isPresent();
     }
 
-    /** Why the cluster gives no order now; null if it may. */
-    static String whyNoOrders(ClusterState state) {
-        if (state.frozen() != null) {
-            return "the cluster is frozen: " + state.frozen().reason();
-        }
-        return state.suspended() ? "less than a majority of the voters is live" : null;
-    }
-
     static List<FenceLevel> usable(ClusterState state, NodeState node) {
-        return NodeFencing.of(node).usable(PowerRules.levelsOf(state, node.name()));
+        return NodeFencing.of(node).usable(state.settings().levelsOf(node.name()));
     }
 
     private static boolean answers(FenceReport report, CutOrder order) {
@@ -173,7 +165,7 @@ final class PowerCuts {
         }
         List<FenceLevel> levels = usable(turn.state(), node);
         int tries = tries(node, CutPurpose.BY_HAND).size();
-        boolean mayRepeat = tries > 0 && tries < MOST_ORDERS && !levels.isEmpty() && whyNoOrders(turn.state()) == null;
+        boolean mayRepeat = tries > 0 && tries < MOST_ORDERS && !levels.isEmpty() && !turn.state().isHalted();
         if (!mayRepeat || !order(turn, node, CutPurpose.BY_HAND, levels, "a person asked for it")) {
             turn.decide(
                     Rule.POWER_FENCING,
@@ -194,7 +186,7 @@ final class PowerCuts {
         }
         Duration patience =
                 state.settings().fencing().patienceFor(state.settings().timing());
-        boolean due = whyNoOrders(state) == null
+        boolean due = !state.isHalted()
                 && state.coldStart() == null
                 && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
                 && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS
@@ -221,11 +213,7 @@ final class PowerCuts {
         long rounds = Math.max(
                 settings.suspectRounds(),
                 Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
-        long witnesses = node.bases().entrySet().stream()
-                .filter(base ->
-                        base.getValue().rounds() >= rounds && Testimony.counts(state, base.getKey(), base.getValue()))
-                .count();
-        return witnesses >= Majority.WITNESSES && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
+        return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
     }
 
     private static List<CutOrder> tries(NodeState node, CutPurpose purpose) {

@@ -181,7 +181,7 @@ final class PowerOnRules {
 
     /** Those that may be off and are still in the settings. */
     private static List<FenceLevel> levels(ClusterState state, NodeState node) {
-        return PowerRules.levelsOf(state, node.name()).stream()
+        return state.settings().levelsOf(node.name()).stream()
                 .filter(level -> node.fencing().off().levels().contains(level.name()))
                 .toList();
     }

@@ -4,7 +4,6 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.FenceLevel;
-import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.PowerOnReport;
@@ -39,12 +38,6 @@ final class PowerRules {
                 PowerOnRules.run(turn, node.name());
             }
         }
-    }
-
-    /** The levels that the settings in force give the node. */
-    static List<FenceLevel> levelsOf(ClusterState state, String node) {
-        FencingSettings settings = state.settings().fencing();
-        return settings == null ? List.of() : settings.levelsOf(node);
     }
 
     static List<String> names(List<FenceLevel> levels) {

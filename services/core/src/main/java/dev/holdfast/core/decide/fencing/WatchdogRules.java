@@ -23,7 +23,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
-import java.util.Locale;
 
 /**
  * The test of a watchdog device. The node is in maintenance from its begin to its end.
@@ -95,7 +94,7 @@ public final class WatchdogRules {
             }
         }
         if (!node.isLive()) {
-            return node.name() + " is " + node.liveness().name().toLowerCase(Locale.ROOT)
+            return node.name() + " is " + node.liveness().word()
                     + "; only a live node can be tested";
         }
         if (!WatchdogDevice.isNamedBy(node.guardKind())) {

@@ -1,6 +1,5 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettingsRule;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
@@ -25,7 +24,7 @@ public final class FencingChangeRule {
         }
         for (NodeState node : state.nodes().values()) {
             String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : busy(node);
-            if (busy != null && !levelsOf(next, node).equals(levelsOf(state.settings(), node))) {
+            if (busy != null && !next.levelsOf(node.name()).equals(state.settings().levelsOf(node.name()))) {
                 return busy + ": its levels cannot change now; ask again when that is over";
             }
         }
@@ -51,9 +50,5 @@ public final class FencingChangeRule {
                 ? node.name() + " is being switched on by "
                         + fencing.off().openOn().by()
                 : null;
-    }
-
-    private static List<FenceLevel> levelsOf(ClusterSettings settings, NodeState node) {
-        return settings.fencing() == null ? List.of() : settings.fencing().levelsOf(node.name());
     }
 }

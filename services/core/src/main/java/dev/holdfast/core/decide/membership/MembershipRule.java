@@ -7,7 +7,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** Which nodes beside the voters may be added and removed. Neither changes what counts as testimony or as a majority. */
@@ -59,12 +58,8 @@ final class MembershipRule {
 
     private static String refusalToRemove(ClusterState state, String name) {
         NodeState node = state.node(name);
-        boolean mayAct = switch (node.liveness()) {
-            case LIVE, SUSPECT, LAPSED -> true;
-            case ABSENT, STOPPED, FENCED -> false;
-        };
-        if (mayAct) {
-            return name + " is " + node.liveness().name().toLowerCase(Locale.ROOT) + ": stop it first ('node stop " + name
+        if (node.mayRunWhatItNames()) {
+            return name + " is " + node.liveness().word() + ": stop it first ('node stop " + name
                     + "'), or see to it that its machine has no power and say so ('fence confirm " + name + "')";
         }
         if (state.frozen() != null) {
@@ -90,9 +85,6 @@ final class MembershipRule {
 
     /** Whether something is lost with the node that nobody has given up. */
     private static boolean needs(GuestState guest, String node) {
-        boolean newestIsThere = guest.lastWriter() != null
-                && guest.lastWriter().node().equals(node)
-                && guest.liveCopies().contains(node);
-        return !guest.removing() && !guest.lossAccepted() && (newestIsThere || NodeCommands.isOnlyOn(guest, node));
+        return !guest.removing() && !guest.lossAccepted() && (guest.hasNewestVolumeOn(node) || NodeCommands.isOnlyOn(guest, node));
     }
 }

@@ -11,7 +11,6 @@ import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
-import java.util.Locale;
 
 /** What people ask of a node of the cluster. */
 public final class NodeCommands {
@@ -91,7 +90,7 @@ public final class NodeCommands {
             return node.name() + " has never beaten: nothing of it is promised, and there is nothing to replace";
         }
         if (node.liveness() != Liveness.FENCED) {
-            return node.name() + " is " + node.liveness().name().toLowerCase(Locale.ROOT) + ", and only a node that is "
+            return node.name() + " is " + node.liveness().word() + ", and only a node that is "
                     + "fenced can be replaced: see to it that its machine has no power, then 'fence confirm "
                     + node.name() + "'";
         }
@@ -125,6 +124,6 @@ public final class NodeCommands {
     }
 
     private static Answer notLive(NodeState node) {
-        return Answer.no(node.name() + " is " + node.liveness().name().toLowerCase(Locale.ROOT));
+        return Answer.no(node.name() + " is " + node.liveness().word());
     }
 }

@@ -4,7 +4,6 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -82,20 +81,13 @@ public final class SettingsRule {
 
     private static String refusalOfHaste(ClusterState state, ClusterSettings current) {
         return state.nodes().values().stream()
-                .filter(SettingsRule::mayAct)
+                .filter(NodeState::mayRunWhatItNames)
                 .filter(node -> node.settingsVersion() != current.version())
                 .findFirst()
-                .map(node -> node.name() + " (" + node.liveness().name().toLowerCase(Locale.ROOT)
+                .map(node -> node.name() + " (" + node.liveness().word()
                         + ") still runs version " + node.settingsVersion() + ", and version " + current.version()
                         + " is in force: one change at a time; ask again when its beats say that it has taken it on, "
                         + "or when it is fenced")
                 .orElse(null);
-    }
-
-    private static boolean mayAct(NodeState node) {
-        return switch (node.liveness()) {
-            case LIVE, SUSPECT, LAPSED -> true;
-            case ABSENT, STOPPED, FENCED -> false;
-        };
     }
 }

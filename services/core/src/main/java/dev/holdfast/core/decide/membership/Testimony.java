@@ -37,6 +37,17 @@ public final class Testimony {
         return witnesses;
     }
 
+    /** How many witnesses have seen the log move on that often without a heartbeat of the subject. */
+    public static int missedBy(ClusterState state, NodeState subject, long rounds) {
+        int witnesses = 0;
+        for (Map.Entry<String, Base> entry : subject.bases().entrySet()) {
+            if (entry.getValue().rounds() >= rounds && counts(state, entry.getKey(), entry.getValue())) {
+                witnesses++;
+            }
+        }
+        return witnesses;
+    }
+
     /** Whether that base is of the current, unfenced incarnation of a voter. */
     public static boolean counts(ClusterState state, String witness, Base base) {
         NodeState node = state.node(witness);

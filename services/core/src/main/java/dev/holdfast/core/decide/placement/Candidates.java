@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -150,7 +149,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
             return name + " is not in replication.targets " + guest.spec().replication().targets();
         }
         if (node.liveness() != Liveness.LIVE) {
-            return name + " is " + node.liveness().name().toLowerCase(Locale.ROOT);
+            return name + " is " + node.liveness().word();
         }
         if (node.closed() != null) {
             return name + " is " + node.closed();

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
@@ -36,7 +37,7 @@ public final class DrillRule {
      */
     public static List<String> againstPulling(ClusterState state, NodeState node, Duration maxLoss) {
         List<String> against = unwell(state);
-        for (GuestState guest : on(state, node)) {
+        for (GuestState guest : state.guestsOn(node.name())) {
             if (guest.spec().drill() != DrillPolicy.PULL) {
                 against.add(says(guest) + ": the node it runs on must not be pulled");
             }
@@ -63,11 +64,6 @@ public final class DrillRule {
         return against;
     }
 
-    /** The guests that its loss would hit. */
-    public static List<GuestState> on(ClusterState state, NodeState node) {
-        return state.guests().values().stream().filter(guest -> guest.mayRunOn(node.name())).toList();
-    }
-
     /**
      * What the loss of its node would cost the guest now: its owner's newest beat minus the newest copy elsewhere, and a
      * beat. Empty if there is no copy of the present run, or it does not run.
@@ -89,7 +85,7 @@ public final class DrillRule {
         if (!against.isEmpty()) {
             return Answer.no("no drill: " + String.join("; ", against));
         }
-        List<String> lost = on(state, node).stream()
+        List<String> lost = state.guestsOn(node.name()).stream()
                 .map(guest -> guest.name() + " loses about " + text(loss(state, guest).orElseThrow()))
                 .toList();
         return Answer.yes("all is well, " + node.name() + " may lose its power: "
@@ -114,14 +110,14 @@ public final class DrillRule {
         for (String name : state.settings().nodes()) {
             NodeState node = state.node(name);
             if (!node.isLive()) {
-                unwell.add(name + " is " + lower(node.liveness()));
+                unwell.add(name + " is " + node.liveness().word());
             } else if (!node.takesGuests()) {
                 unwell.add(name + " takes no guests: "
                         + (node.whyNoGuests() == null ? "it has no guard" : node.whyNoGuests()));
             }
         }
         state.guests().values().stream()
-                .filter(guest -> guest.isWanted() && !answers(guest))
+                .filter(guest -> guest.isWanted() && !GuestFindings.answers(guest))
                 .forEach(guest -> unwell.add(guest.name() + " does not answer"));
         return unwell;
     }
@@ -170,19 +166,11 @@ public final class DrillRule {
         return (behind.isNegative() ? Duration.ZERO : behind).plus(state.settings().timing().beat());
     }
 
-    private static boolean answers(GuestState guest) {
-        return guest.phase() instanceof GuestPhase.Running running && running.answering();
-    }
-
     private static String says(GuestState guest) {
-        return guest.name() + "'s specification says drill: " + lower(guest.spec().drill());
+        return guest.name() + "'s specification says drill: " + guest.spec().drill().name().toLowerCase(Locale.ROOT);
     }
 
     private static String text(Duration duration) {
         return DurationText.of(duration.truncatedTo(ChronoUnit.MILLIS));
-    }
-
-    private static String lower(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -59,7 +59,7 @@ public final class GuestLinks {
     /** A running guest leaves an interface that is down, if another node has a steady link and a replica. */
     static boolean leave(Turn turn, GuestState guest, Runner runner) {
         ClusterState state = turn.state();
-        if (!isFreshBeat(turn, runner) || !isDown(guest.spec(), state.node(runner.node())) || state.frozen() != null || state.suspended()) {
+        if (!isFreshBeat(turn, runner) || !isDown(guest.spec(), state.node(runner.node())) || state.isHalted()) {
             return false;
         }
         Optional<String> target = Candidates.of(state, guest, runner.node()).ranked().stream()

@@ -97,9 +97,7 @@ public final class GuestReports {
      */
     private static void onOlderVolume(Turn turn, GuestState guest, GuestReport.StartFailed failed) {
         boolean isOfWriter = guest.runners().isEmpty()
-                && guest.lastWriter() != null
-                && guest.lastWriter().node().equals(failed.node())
-                && guest.liveCopies().contains(failed.node())
+                && guest.hasNewestVolumeOn(failed.node())
                 && turn.state().node(failed.node()).isActing(failed.incarnation());
         if (isOfWriter) {
             turn.decide(Rule.R11_PROMOTION, new GuestEvent.SetAside(

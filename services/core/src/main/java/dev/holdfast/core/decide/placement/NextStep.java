@@ -41,7 +41,7 @@ public final class NextStep {
     }
 
     private static boolean forgetIfRemoving(Turn turn, GuestState guest) {
-        boolean mayBeForgotten = guest.removing() && guest.runners().isEmpty() && !Runners.isNamed(turn, guest);
+        boolean mayBeForgotten = guest.removing() && guest.runners().isEmpty() && !turn.state().isNamedAsRunning(guest.name());
         if (!mayBeForgotten) {
             return false;
         }
@@ -59,11 +59,8 @@ public final class NextStep {
 
     /** Why nothing may be started now, whatever the candidates; null if something may. */
     static String blockerOf(ClusterState state, GuestState guest) {
-        if (state.frozen() != null) {
-            return "the cluster is frozen: " + state.frozen().reason();
-        }
-        if (state.suspended()) {
-            return "less than a majority of the voters is live";
+        if (state.isHalted()) {
+            return state.whyHalted();
         }
         if (!guest.runners().isEmpty()) {
             return "it may still run on " + guest.runners().stream().map(Runner::toString).toList();
@@ -188,7 +185,7 @@ public final class NextStep {
         String refusal = target == null
                 ? "no node can take it"
                 : Candidates.refusalOf(turn.state(), guest, target);
-        if (refusal != null || turn.state().suspended() || turn.state().frozen() != null) {
+        if (refusal != null || turn.state().isHalted()) {
             turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(
                     guest.name(), false, refusal != null ? refusal : "nothing is decided at present"));
             return true;
@@ -201,7 +198,7 @@ public final class NextStep {
     }
 
     private static boolean drain(Turn turn, GuestState guest, Runner runner, NodeState node) {
-        if (turn.state().frozen() != null || turn.state().suspended()) {
+        if (turn.state().isHalted()) {
             return false;
         }
         Candidates candidates = Candidates.of(turn.state(), guest, runner.node());
@@ -225,8 +222,7 @@ public final class NextStep {
         boolean settled = guest.spec().nodes().failback()
                 && running.answering()
                 && guest.supervised().maintenance() == null
-                && state.frozen() == null
-                && !state.suspended()
+                && !state.isHalted()
                 && running.since().hasPassed(BEFORE_FAILBACK, state.nodes());
         String home = settled ? Candidates.preferredTo(state, guest, running.runner()) : null;
         if (home == null) {

@@ -71,7 +71,7 @@ public final class Pools {
         Runner runner = running.runner();
         NodeState node = state.node(runner.node());
         boolean wants = drivesAway(node) && guest.spec().nodes().leaveUnfitPool();
-        if (!wants || state.frozen() != null || state.suspended()) {
+        if (!wants || state.isHalted()) {
             return false;
         }
         boolean failedBefore = guest.handFailures() > 0;

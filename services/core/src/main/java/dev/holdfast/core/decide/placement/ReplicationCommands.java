@@ -12,7 +12,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Replication.Branch;
 import dev.holdfast.core.state.Replication.Hold;
 import java.util.List;
-import java.util.Locale;
 
 /** What people ask about the copies of a guest. */
 public final class ReplicationCommands {
@@ -75,7 +74,7 @@ public final class ReplicationCommands {
                             .toList())));
         }
         if (!turn.state().node(drop.node()).isLive()) {
-            return Answer.no(drop.node() + " is " + lower(turn.state().node(drop.node()).liveness())
+            return Answer.no(drop.node() + " is " + turn.state().node(drop.node()).liveness().word()
                     + "; ask again when it is back");
         }
         Branches.order(turn, guest, found, who + (why.isBlank() ? "" : ": " + why), Rule.OPERATOR);
@@ -91,10 +90,6 @@ public final class ReplicationCommands {
         String node = running.runner().node();
         return state.node(node).isLive()
                 ? null
-                : guest.name() + " runs on " + node + ", which is " + lower(state.node(node).liveness());
-    }
-
-    private static String lower(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
+                : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().word();
     }
 }

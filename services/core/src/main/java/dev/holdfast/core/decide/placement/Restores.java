@@ -49,9 +49,7 @@ public final class Restores {
                 || !guest.runners().isEmpty()) {
             return guest.name() + " is not stopped";
         }
-        if (guest.lastWriter() == null
-                || !guest.lastWriter().node().equals(node)
-                || !guest.liveCopies().contains(node)) {
+        if (!guest.hasNewestVolumeOn(node)) {
             return "the newest volume of " + guest.name() + " is not on " + StoredText.of(node);
         }
         return guest.spec().nodes().allowed().equals(List.of(node))

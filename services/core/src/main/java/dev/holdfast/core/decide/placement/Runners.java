@@ -4,7 +4,6 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 
 /** Runners that nodes name in their beats and this log does not know: they enter P (rule R10) and are stopped. */
@@ -26,11 +25,5 @@ public final class Runners {
                 found(turn, guest, new Runner(node.name(), node.incarnation(), node.running().get(guest)));
             }
         }
-    }
-
-    /** Whether the newest beat of a node that may still run something names the guest. */
-    static boolean isNamed(Turn turn, GuestState guest) {
-        return turn.state().nodes().values().stream()
-                .anyMatch(node -> node.mayRunWhatItNames() && node.running().containsKey(guest.name()));
     }
 }

@@ -12,7 +12,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,7 +108,7 @@ public final class SeenRule {
         if (node.incarnation() == null) {
             return null;
         }
-        String liveness = node.liveness().name().toLowerCase(Locale.ROOT);
+        String liveness = node.liveness().word();
         if (seen == null || node.incarnation().isNewerThan(seen.incarnation())) {
             return node.name() + " has started since you looked: it is incarnation " + node.incarnation() + " now, and "
                     + liveness;

@@ -52,7 +52,7 @@ public final class Starts {
         boolean comesBackOrIsFenced = node.liveness() == SUSPECT || node.liveness() == LAPSED;
         if (comesBackOrIsFenced) {
             return NextStep.waits(turn, guest, "its newest volume is on " + node.name() + ", which is "
-                    + node.liveness().name().toLowerCase(java.util.Locale.ROOT), java.util.List.of());
+                    + node.liveness().word(), java.util.List.of());
         }
         boolean leftBehind = node.shutdown() == ShutdownPolicy.FAILOVER && guest.outage() != null;
         boolean awaited = node.liveness() == STOPPED && !leftBehind;

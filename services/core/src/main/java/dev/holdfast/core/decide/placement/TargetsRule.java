@@ -35,8 +35,7 @@ public final class TargetsRule {
         if (guest == null) {
             return change.earlier() != null && change.earlier().newestOn().filter(node::equals).isPresent();
         }
-        boolean wroteLast = guest.lastWriter() != null && guest.lastWriter().node().equals(node) && guest.liveCopies().contains(node);
-        return wroteLast || Candidates.takesRoomOn(guest, node);
+        return guest.hasNewestVolumeOn(node) || Candidates.takesRoomOn(guest, node);
     }
 
     /** A live node that is no target any more and holds a newer replica than that snapshot. */

@@ -1,12 +1,10 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -61,10 +59,5 @@ public final class WhyNot {
             return Rule.PLACEMENT;
         }
         return node.poolTrouble() != null ? Rule.POOL : Rule.R11_PROMOTION;
-    }
-
-    /** T of rule R6 for the node's present incarnation: how long its silence must be proven before it is fenced. */
-    public static Duration silenceUntilFenced(ClusterState state, NodeState node) {
-        return Silence.untilFenced(state, node);
     }
 }

@@ -27,7 +27,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 
 /** Operators' commands: each is accepted or refused with a reason, in the turn that reads it. */
@@ -231,9 +230,7 @@ public final class Commands {
 
     /** A guest that is stopped has nothing to move but the place of its next start. */
     private static Answer goesThereWhenStarted(Turn turn, GuestState guest, String to) {
-        boolean there = guest.lastWriter() != null
-                && guest.lastWriter().node().equals(to)
-                && guest.liveCopies().contains(to);
+        boolean there = guest.hasNewestVolumeOn(to);
         String refusal = there
                 ? Candidates.refusalToStay(turn.state(), guest, to)
                 : guest.lastWriter() == null
@@ -250,14 +247,11 @@ public final class Commands {
 
     private static String obstacleToMoving(ClusterState state, GuestState guest, GuestPhase.Running running) {
         String node = running.runner().node();
-        if (state.frozen() != null) {
-            return "the cluster is frozen: " + state.frozen().reason();
-        }
-        if (state.suspended()) {
-            return "less than a majority of the voters is live";
+        if (state.isHalted()) {
+            return state.whyHalted();
         }
         return state.node(node).isLive() && guest.isWanted()
                 ? null
-                : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().name().toLowerCase(Locale.ROOT);
+                : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().word();
     }
 }

@@ -22,7 +22,6 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.state.Base;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Observation;
@@ -265,9 +264,7 @@ public final class Liveness implements Stage {
 
     private static void onLapsed(Turn turn, Lapsed lapsed) {
         NodeState node = turn.state().node(lapsed.node());
-        boolean current = lapsed.incarnation().equals(node.incarnation())
-                && (node.liveness() == LIVE || node.liveness() == SUSPECT);
-        if (current) {
+        if (node.isActing(lapsed.incarnation())) {
             turn.decide(Rule.OWN_REPORT, new NodeEvent.NodeLapsed(
                     lapsed.node(), lapsed.incarnation(), lapsed.reason(), lapsed.detail()));
         }
@@ -285,13 +282,6 @@ public final class Liveness implements Stage {
 
     private static boolean isSilent(Turn turn, NodeState node) {
         int rounds = turn.state().settings().suspectRounds();
-        int witnesses = 0;
-        for (Map.Entry<String, Base> entry : node.bases().entrySet()) {
-            Base base = entry.getValue();
-            if (base.rounds() >= rounds && Testimony.counts(turn.state(), entry.getKey(), base)) {
-                witnesses++;
-            }
-        }
-        return witnesses >= Majority.WITNESSES;
+        return Testimony.missedBy(turn.state(), node, rounds) >= Majority.WITNESSES;
     }
 }

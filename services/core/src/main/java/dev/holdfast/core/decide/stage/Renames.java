@@ -62,7 +62,7 @@ public final class Renames {
         if (guest.destination() != null) {
             return guest.name() + " is on its way to " + guest.destination() + "; ask again when it runs there";
         }
-        if (state.frozen() != null || state.suspended()) {
+        if (state.isHalted()) {
             return "no guest can start at present; see 'status'";
         }
         if (guest.runners().isEmpty()) {
@@ -79,12 +79,13 @@ public final class Renames {
         turn.state().storage().renames().forEach((name, to) -> {
             ClusterState state = turn.state();
             GuestState guest = state.guests().get(name);
-            if (state.frozen() != null || state.suspended()) {
+            if (state.isHalted()) {
                 return;
             }
             if (guest.phase() instanceof GuestPhase.Running running) {
                 stop(turn, guest, running.runner());
-            } else if (guest.runners().isEmpty() && !isNamed(state, name) && !isNamed(state, to)) {
+            } else if (guest.runners().isEmpty() && !state.isNamedAsRunning(name) && !state.isNamedAsRunning(to)) {
+                // No heartbeat names it: one that names a guest which the log does not know puts the log in doubt (rule R10).
                 if (BackupRules.isBackedUp(guest)) {
                     BackupOrders.cancel(turn, name, "the guest is renamed");
                 }
@@ -108,11 +109,5 @@ public final class Renames {
                             false,
                             "it is being renamed"));
         }
-    }
-
-    /** A heartbeat that names a guest which the log does not know puts the log in doubt (rule R10). */
-    private static boolean isNamed(ClusterState state, String guest) {
-        return state.nodes().values().stream()
-                .anyMatch(node -> node.mayRunWhatItNames() && node.running().containsKey(guest));
     }
 }
