@@ -328,6 +328,10 @@ public sealed interface GuestEvent extends Event
     record StopGuest(
             String guest, long epoch, String node, Incarnation incarnation, boolean failing, String reason)
             implements GuestCommand {
+        public static StopGuest of(String guest, Runner runner, boolean failing, String reason) {
+            return new StopGuest(guest, runner.epoch(), runner.node(), runner.incarnation(), failing, reason);
+        }
+
         @Override
         public String summary() {
             return guest + ": stop on " + node + ": " + PlainReason.of(reason);

@@ -23,8 +23,11 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.state.Replaced;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The only way in which hard state changes: one event applied to it. Sees no clock and takes no decision. */
@@ -119,32 +122,16 @@ public final class Fold {
 
     /** Keeps the clock of the last beat of an incarnation that is succeeded, for the loss of its guests. */
     private static ClusterState writersEnded(ClusterState state, NodeState node) {
-        ClusterState next = state;
-        for (GuestState guest : state.guests().values()) {
-            LastWriter writer = guest.lastWriter();
-            boolean ends = writer != null
-                    && writer.node().equals(node.name())
-                    && writer.incarnation().equals(node.incarnation())
-                    && writer.lastSentAt() == null;
-            if (ends) {
-                GuestEdit edit = guest.edit();
-                edit.lastWriter = writer.endedAt(node.sentAt());
-                next = next.withGuest(edit.done());
-            }
-        }
-        return next;
+        Predicate<GuestState> ends = guest -> guest.lastWriter() instanceof LastWriter writer
+                && writer.node().equals(node.name())
+                && writer.incarnation().equals(node.incarnation())
+                && writer.lastSentAt() == null;
+        return edited(state, state.guests().values(), ends, edit -> edit.lastWriter = edit.lastWriter.endedAt(node.sentAt()));
     }
 
     private static ClusterState outageBegins(ClusterState state, NodeState node) {
-        ClusterState next = state;
-        for (GuestState guest : state.guestsOn(node.name())) {
-            if (guest.isWanted() && guest.outage() == null) {
-                GuestEdit edit = guest.edit();
-                edit.outage = Outage.beginning(sinceLastBeat(node));
-                next = next.withGuest(edit.done());
-            }
-        }
-        return next;
+        return edited(state, state.guestsOn(node.name()), guest -> guest.isWanted() && guest.outage() == null,
+                edit -> edit.outage = Outage.beginning(sinceLastBeat(node)));
     }
 
     private static LogTimer sinceLastBeat(NodeState node) {
@@ -156,56 +143,38 @@ public final class Fold {
     }
 
     private static ClusterState suspectedGuests(ClusterState state, NodeState node) {
-        ClusterState next = state;
-        for (GuestState guest : state.guestsOn(node.name())) {
-            if (guest.outage() != null) {
-                GuestEdit edit = guest.edit();
-                edit.outage = edit.outage.atSuspected(edit.outage.since().elapsed(state.nodes()));
-                next = next.withGuest(edit.done());
-            }
-        }
-        return next;
+        return edited(state, state.guestsOn(node.name()), guest -> guest.outage() != null,
+                edit -> edit.outage = edit.outage.atSuspected(edit.outage.since().elapsed(state.nodes())));
     }
 
     private static ClusterState fencedGuests(ClusterState state, NodeState node, String proof) {
-        ClusterState next = state;
-        for (GuestState guest : state.guestsOn(node.name())) {
-            if (guest.outage() != null) {
-                GuestEdit edit = guest.edit();
-                edit.outage = edit.outage.atFenced(edit.outage.since().elapsed(state.nodes()), proof);
-                next = next.withGuest(edit.done());
-            }
-        }
-        return next;
+        return edited(state, state.guestsOn(node.name()), guest -> guest.outage() != null,
+                edit -> edit.outage = edit.outage.atFenced(edit.outage.since().elapsed(state.nodes()), proof));
     }
 
     /** A guest that ran there and could not leave need not wait for that any more. */
     private static ClusterState poolWaitsOver(ClusterState state, NodeEvent.PoolChanged changed) {
         boolean drivesAway = changed.to() != null && changed.to().drivesGuestsAway();
-        ClusterState next = state;
-        for (GuestState guest : state.guests().values()) {
-            boolean waited = guest.waiting() != null
-                    && guest.phase() instanceof GuestPhase.Running running
-                    && running.runner().node().equals(changed.node());
-            if (waited && !drivesAway) {
-                GuestEdit edit = guest.edit();
-                edit.waiting = null;
-                next = next.withGuest(edit.done());
-            }
-        }
-        return next;
+        Predicate<GuestState> waited = guest -> guest.waiting() != null
+                && guest.phase() instanceof GuestPhase.Running running
+                && running.runner().node().equals(changed.node());
+        return drivesAway ? state : edited(state, state.guests().values(), waited, edit -> edit.waiting = null);
     }
 
     private static ClusterState outageCancelled(ClusterState state, NodeState node) {
+        Predicate<GuestState> wellAfterAll = guest -> guest.outage() != null
+                && guest.phase() instanceof GuestPhase.Running running
+                && running.answering()
+                && running.runner().node().equals(node.name());
+        return edited(state, state.guests().values(), wellAfterAll, edit -> edit.outage = null);
+    }
+
+    private static ClusterState edited(
+            ClusterState state, Collection<GuestState> among, Predicate<GuestState> which, Consumer<GuestEdit> change) {
         ClusterState next = state;
-        for (GuestState guest : state.guests().values()) {
-            boolean well = guest.phase() instanceof GuestPhase.Running running
-                    && running.answering()
-                    && running.runner().node().equals(node.name());
-            if (well && guest.outage() != null) {
-                GuestEdit edit = guest.edit();
-                edit.outage = null;
-                next = next.withGuest(edit.done());
+        for (GuestState guest : among) {
+            if (which.test(guest)) {
+                next = next.withGuest(guest.edited(change));
             }
         }
         return next;

@@ -72,9 +72,8 @@ final class GuestFold {
     private static ClusterState change(ClusterState state, GuestEdit edit, GuestEvent event) {
         Duration out = edit.outage == null ? Duration.ZERO : edit.outage.since().elapsed(state.nodes());
         switch (event) {
-            case GuestEvent.GuestDeclared e -> throw new IllegalStateException("handled above: " + e.summary());
-            case GuestEvent.GuestRemoved e -> throw new IllegalStateException("handled above: " + e.summary());
-            case StorageEvent _, GuestEvent.DeleteVolume _ -> throw new IllegalStateException("handled above: " + event.summary());
+            case GuestEvent.GuestDeclared _, GuestEvent.GuestRemoved _, StorageEvent _, GuestEvent.DeleteVolume _ ->
+                throw new IllegalStateException("handled above: " + event.summary());
             case GuestEvent.GuestRemoving e -> {
                 edit.removing = true;
                 edit.move = null;
@@ -116,9 +115,7 @@ final class GuestFold {
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());
             case BackupEvent e -> edit.backups = BackupFold.apply(edit.backups, e, state.clock().now());
-            case SupervisionEvent e -> { }
-            case GuestEvent.ReplicateNow e -> { }
-            case GuestEvent.HoldReplication e -> { }
+            case SupervisionEvent _, GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _ -> { }
             case GuestEvent.DropAside e -> edit.replication = edit.replication.withBranches(branch ->
                     branch.is(e.node(), e.aside()) ? branch.asked(e.incarnation().toString(), e.why()) : branch);
             case GuestEvent.AsideDropped e ->

@@ -46,11 +46,8 @@ public final class StorageFold {
         ClusterState next = after.equals(before) ? state : state.withStorage(after);
         return switch (event) {
             case StorageEvent.GuestRenamed renamed -> rename(next, renamed);
-            case StorageEvent.ReplacementOrdered ordered -> {
-                GuestEdit edit = next.guests().get(ordered.guest()).edit();
-                edit.replacement = ordered.replacement();
-                yield next.withGuest(edit.done());
-            }
+            case StorageEvent.ReplacementOrdered ordered ->
+ next.withGuest(next.guests().get(ordered.guest()).edited(edit -> edit.replacement = ordered.replacement()));
             case GuestEvent.DeleteVolume order -> next.withEpoch(order.epoch());
             default -> next;
         };

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A guest as the log shows it.
@@ -180,5 +181,12 @@ public record GuestState(
 
     public GuestEdit edit() {
         return new GuestEdit(this);
+    }
+
+    /** This guest after those changes. */
+    public GuestState edited(Consumer<GuestEdit> change) {
+        GuestEdit edit = edit();
+        change.accept(edit);
+        return edit.done();
     }
 }

@@ -12,7 +12,6 @@ import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** How reading a record changes soft state: last beats, testimony, log time, replicas known. No event, no decision. */
@@ -224,12 +223,7 @@ public final class Observation {
                     branch.is(failed.node(), failed.aside()) ? branch.failed(failed.reason()) : branch);
             default -> before;
         };
-        if (after == before) {
-            return state;
-        }
-        GuestEdit edit = guest.edit();
-        edit.replication = after;
-        return state.withGuest(edit.done());
+        return after == before ? state : state.withGuest(guest.edited(edit -> edit.replication = after));
     }
 
     private static boolean runs(GuestState guest, String node, Incarnation incarnation, long epoch) {
@@ -264,11 +258,6 @@ public final class Observation {
     /** A node's promotion failed and another one holds a replica. It reports again after the next increment. */
     public static ClusterState replicaGone(ClusterState state, String guestName, String node) {
         GuestState guest = state.guests().get(guestName);
-        if (guest == null) {
-            return state;
-        }
-        GuestEdit edit = guest.edit();
-        edit.replicas = Map.copyOf(Sorted.without(guest.replicas(), node));
-        return state.withGuest(edit.done());
+        return guest == null ? state : state.withGuest(guest.edited(edit -> edit.replicas = Sorted.without(edit.replicas, node)));
     }
 }

@@ -8,7 +8,6 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Supervision;
@@ -71,16 +70,9 @@ public final class GuestMaintenance {
         }
         turn.decide(Rule.OPERATOR, new SupervisionEvent.GuestMaintenanceEnded(guest.name(), "its time is over"));
         if (maintenance.silent() && guest.isWanted() && guest.phase() instanceof GuestPhase.Running running) {
-            Runner runner = running.runner();
             turn.decide(
                     Rule.RESTART_POLICY,
-                    new GuestEvent.StopGuest(
-                            guest.name(),
-                            runner.epoch(),
-                            runner.node(),
-                            runner.incarnation(),
-                            true,
-                            "it does not answer at the end of its maintenance"));
+                    GuestEvent.StopGuest.of(guest.name(), running.runner(), true, "it does not answer at the end of its maintenance"));
         }
         return true;
     }

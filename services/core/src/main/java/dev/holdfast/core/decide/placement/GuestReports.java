@@ -59,9 +59,8 @@ public final class GuestReports {
             turn.decide(Rule.PROBE, new GuestEvent.GuestUnanswering(
                     guest.name(), runner.node(), runner.epoch(), health.detail()));
             if (guest.requested() != RequestedState.IGNORED && guest.supervised().maintenance() == null) {
-                turn.decide(Rule.RESTART_POLICY, new GuestEvent.StopGuest(
-                        guest.name(), runner.epoch(), runner.node(), runner.incarnation(), true,
-                        "it does not answer: " + health.detail()));
+                turn.decide(Rule.RESTART_POLICY, GuestEvent.StopGuest.of(
+                        guest.name(), runner, true, "it does not answer: " + health.detail()));
             }
             return;
         }

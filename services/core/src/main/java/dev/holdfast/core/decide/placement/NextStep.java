@@ -173,8 +173,7 @@ public final class NextStep {
     }
 
     private static boolean stop(Turn turn, GuestState guest, Runner runner, String reason) {
-        turn.decide(Rule.OPERATOR, new GuestEvent.StopGuest(
-                guest.name(), runner.epoch(), runner.node(), runner.incarnation(), false, reason));
+        turn.decide(Rule.OPERATOR, GuestEvent.StopGuest.of(guest.name(), runner, false, reason));
         return true;
     }
 

@@ -36,13 +36,10 @@ public final class ReplicaReports {
             case ReplicaReport.PromoteFailed failed -> onPromoteFailed(turn, guest, failed);
             case ReplicaReport.ReplicationFailed failed -> onReplicationFailed(turn, guest, failed);
             case ReplicaReport.SetAsideDone done -> onSetAside(turn, guest, done);
-            case ReplicaReport.SetAsideFailed failed -> { }
             case ReplicaReport.DropAsideDone done -> onDropped(turn, guest, done);
-            case ReplicaReport.DropAsideFailed failed -> { }
-            case ReplicaReport.SnapshotDropped dropped -> { }
-            case ReplicaReport.TransferUnderWay underWay -> { }
-            case ReplicaReport.DeletionReport deletion -> { }
             case ReplicaReport.DiskSizes sizes -> turn.observe(state -> StorageFold.measured(state, sizes));
+            case ReplicaReport.SetAsideFailed _, ReplicaReport.DropAsideFailed _, ReplicaReport.SnapshotDropped _,
+                    ReplicaReport.TransferUnderWay _, ReplicaReport.DeletionReport _ -> { }
         }
     }
 
@@ -68,8 +65,7 @@ public final class ReplicaReports {
     }
 
     private static boolean isKnown(GuestState guest, String node, String aside) {
-        return guest.replication().branches().stream()
-                .anyMatch(branch -> branch.node().equals(node) && branch.aside().equals(aside));
+        return guest.replication().branches().stream().anyMatch(branch -> branch.is(node, aside));
     }
 
     /** An older hand-over's last snapshot is not this one's: the guest ran and wrote between the two. */

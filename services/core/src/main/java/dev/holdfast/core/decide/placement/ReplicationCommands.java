@@ -64,7 +64,7 @@ public final class ReplicationCommands {
     public static Answer drop(Turn turn, GuestState guest, DropDivergent drop, String who, String why) {
         List<Branch> branches = guest.replication().branches();
         Branch found = branches.stream()
-                .filter(branch -> branch.node().equals(drop.node()) && branch.aside().equals(drop.aside()))
+                .filter(branch -> branch.is(drop.node(), drop.aside()))
                 .findFirst()
                 .orElse(null);
         if (found == null) {

@@ -14,8 +14,7 @@ public final class Runners {
     /** A node names it: it counts until it is discharged, and its node is told to stop it, which is always safe. */
     public static void found(Turn turn, String guest, Runner runner) {
         turn.decide(Rule.R10_FREEZE, new GuestEvent.RunnerFound(guest, runner));
-        turn.decide(Rule.R10_FREEZE, new GuestEvent.StopGuest(
-                guest, runner.epoch(), runner.node(), runner.incarnation(), false, "this log did not issue its start"));
+        turn.decide(Rule.R10_FREEZE, GuestEvent.StopGuest.of(guest, runner, false, "this log did not issue its start"));
     }
 
     /** A guest has just been declared that nodes run already, as after the loss of a log. */

@@ -157,8 +157,7 @@ public final class Commands {
 
     private static void stopAgain(Turn turn, GuestState guest, boolean failing, String why) {
         for (Runner runner : guest.runners()) {
-            turn.decide(Rule.OPERATOR, new GuestEvent.StopGuest(
-                    guest.name(), runner.epoch(), runner.node(), runner.incarnation(), failing, why));
+            turn.decide(Rule.OPERATOR, GuestEvent.StopGuest.of(guest.name(), runner, failing, why));
         }
     }
 

@@ -101,13 +101,7 @@ public final class Renames {
                 && turn.state().node(runner.node()).isLive()) {
             turn.decide(
                     Rule.OPERATOR,
-                    new GuestEvent.StopGuest(
-                            guest.name(),
-                            runner.epoch(),
-                            runner.node(),
-                            runner.incarnation(),
-                            false,
-                            "it is being renamed"));
+                    GuestEvent.StopGuest.of(guest.name(), runner, false, "it is being renamed"));
         }
     }
 }
