@@ -17,6 +17,7 @@ import dev.holdfast.core.state.Frozen;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.state.StorageState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -130,7 +131,7 @@ final class PowerMutations {
                 state.nodes(),
                 state.guests(),
                 state.attention(),
-                state.clock());
+                state.clock(), StorageState.NONE);
     }
 
     static Parts orderNotCompared() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
+import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.browser.Tab;
 import dev.holdfast.view.journal.JournalSource;
@@ -55,7 +56,7 @@ class ReceiptPageTest {
 
     private static Path page(Receipt receipt) throws Exception {
         return Files.writeString(
-                folder.resolve(receipt.number() + ".html"), ReceiptPage.of(receipt, "clinic", ZoneId.of("Europe/Berlin")));
+                folder.resolve(receipt.number() + ".html"), ReceiptPage.of(receipt, "clinic", ZoneId.of("Europe/Berlin"), Secrets.NONE));
     }
 
     private static void show(String body) throws Exception {

@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class BackupTableTest {
     /** The log knows the backups of days 1 and 2 of each guest. */
     private void show(OutputFormat format, boolean all, BackupListing.Targets targets, String... guests)
             throws InterruptedException {
-        Screen screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
+        Screen screen = new Screen(new PrintWriter(out), new PrintWriter(err), format, Map.of());
         BackupTable printed = new BackupTable(screen, BEGIN.plus(Duration.ofDays(5)));
         BackupListing table = new BackupListing(targets, patience, all, printed::print, screen::progress);
         for (String guest : guests) {
@@ -61,7 +62,7 @@ class BackupTableTest {
                                             "restic",
                                             ""),
                                     false,
-                                    List.of()))
+                                    List.of(), guest))
                             .toList(),
                     null);
         }

@@ -189,7 +189,7 @@ class FollowedRequestTest {
     }
 
     private FollowedRequest request(OutputFormat format) {
-        screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
+        screen = new Screen(new PrintWriter(out), new PrintWriter(err), format, Map.of());
         return new FollowedRequest("db", "mine", screen::progress);
     }
 

@@ -13,6 +13,7 @@ import dev.holdfast.view.output.Screen;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What {@code fence test}, {@code off} and {@code on} print, and how they end. */
@@ -85,7 +86,7 @@ class FollowedPowerTest {
     }
 
     private FollowedPower followed(OperatorCommand.FenceRequest request, OutputFormat format) {
-        screen = new Screen(new PrintWriter(out), new PrintWriter(err), format);
+        screen = new Screen(new PrintWriter(out), new PrintWriter(err), format, Map.of());
         return new FollowedPower(request, new Operator.Answer("mine", "a", true, ""), screen::progress);
     }
 }

@@ -19,6 +19,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Progress;
+import dev.holdfast.core.state.StorageState;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.simulator.scenario.Action;
 import dev.holdfast.simulator.scenario.Happening;
@@ -147,7 +148,7 @@ public final class SampleReadings {
                 state.coldStart(),
                 state.epochs(),
                 state.answered(),
-                attention);
+                attention, StorageState.NONE);
         return withState(reading, view.with(Progress.of(state), state.nodes(), state.guests()));
     }
 

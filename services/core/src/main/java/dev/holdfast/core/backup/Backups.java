@@ -59,13 +59,6 @@ public record Backups(
         return times != null && times.bad().contains(backup.id());
     }
 
-    /** The newest of the recent backups that has not failed its own proof. */
-    public Optional<Backup> good() {
-        return recent.reversed().stream()
-                .filter(backup -> !hasFailedItsProof(backup))
-                .findFirst();
-    }
-
     public Optional<Backup> newest() {
         return recent.isEmpty() ? Optional.empty() : Optional.of(recent.getLast());
     }

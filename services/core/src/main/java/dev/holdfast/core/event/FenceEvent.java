@@ -104,11 +104,6 @@ public sealed interface FenceEvent extends NodeEvent {
      */
     record FencingWithdrawn(String node, long order, String reason, boolean answered) implements FenceEvent {
 
-        /** One that was not answered. */
-        public FencingWithdrawn(String node, long order, String reason) {
-            this(node, order, reason, false);
-        }
-
         @Override
         public String summary() {
             return "order " + order + " to power off " + node + " is withdrawn: " + reason;

@@ -35,9 +35,4 @@ public record HealthFacts(
         away = Map.copyOf(away);
         reported = List.copyOf(reported);
     }
-
-    /** What the state alone says. */
-    public static HealthFacts of(ClusterState state, Duration age) {
-        return new HealthFacts(state, age, Duration.ZERO, Map.of(), Map.of(), Map.of(), null, List.of());
-    }
 }

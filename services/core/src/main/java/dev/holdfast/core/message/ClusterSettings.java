@@ -88,20 +88,12 @@ public record ClusterSettings(
         }
     }
 
-    /** Those of a cluster without power fencing and without a measured gap. */
-    public ClusterSettings(
-            long version, String clusterId, String heartbeatTopicId, List<String> voters, List<NonVoter> nonVoters, Timing timing,
-            Duration coldStartWait, int suspectRounds, Map<String, String> nodeKeys, String who, String why,
-            Map<String, String> addresses) {
-        this(version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
-                null, null);
-    }
-
     /** Those of a cluster in which no address was changed. */
     public ClusterSettings(
             long version, String clusterId, String heartbeatTopicId, List<String> voters, List<NonVoter> nonVoters, Timing timing,
             Duration coldStartWait, int suspectRounds, Map<String, String> nodeKeys, String who, String why) {
-        this(version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, Map.of());
+        this(version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, Map.of(),
+                null, null);
     }
 
     /** Those of a cluster to which no node was added. */

@@ -50,12 +50,7 @@ public final class TimingRule {
         }
     }
 
-    /** All that is not safe about it; empty if it may be run with. */
-    public static List<Unsafe> unsafe(Timing timing) {
-        return unsafe(timing, null);
-    }
-
-    /** The same on a cluster whose log has that gap; null if it was not measured. */
+    /** All that is not safe about it; empty if it may be run with. The gap of the log is null if it was not measured. */
     public static List<Unsafe> unsafe(Timing timing, MeasuredGap measured) {
         List<Unsafe> found = new ArrayList<>();
         checkLease(timing, gap(timing, measured), found);
@@ -71,12 +66,7 @@ public final class TimingRule {
         return found;
     }
 
-    /** All of it in one line; null if nothing is unsafe. */
-    public static String refusalOf(Timing timing) {
-        return refusalOf(timing, null);
-    }
-
-    /** The same on a cluster whose log has that gap; null if it was not measured. */
+    /** All that is {@link #unsafe} in one line; null if nothing is. */
     public static String refusalOf(Timing timing, MeasuredGap measured) {
         List<Unsafe> found = unsafe(timing, measured);
         return found.isEmpty() ? null : String.join("; ", found.stream().map(Unsafe::toString).toList());

@@ -27,14 +27,9 @@ public record Kept(Duration period, long deleted, List<Mark> marks, long cut) {
         marks = List.copyOf(marks);
     }
 
-    /** All that was deleted had its time. */
-    public Kept(Duration period, long deleted, List<Mark> marks) {
-        this(period, deleted, marks, 0);
-    }
-
     /** A topic that is seen for the first time: its age is not known, so it counts from now on. */
     public static Kept first(Duration period, long start) {
-        return new Kept(period, start, List.of());
+        return new Kept(period, start, List.of(), 0);
     }
 
     public Kept during(Duration other) {

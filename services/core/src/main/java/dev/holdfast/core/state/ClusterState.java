@@ -50,22 +50,13 @@ public record ClusterState(
         guests = GuestTable.of(guests);
     }
 
-    /** One in which nothing was renamed and nothing is to be deleted. */
-    public ClusterState(
-            ClusterSettings settings, long nextOffset, boolean suspended, Frozen frozen, ColdStart coldStart,
-            long epochs, long decisions, List<String> answered, Map<String, NodeState> nodes,
-            Map<String, GuestState> guests, Attention attention, AlertClock clock) {
-        this(settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, clock, StorageState.NONE);
-    }
-
     /** One without alerts and claims. */
     public ClusterState(
             ClusterSettings settings, long nextOffset, boolean suspended, Frozen frozen, ColdStart coldStart,
             long epochs, long decisions, List<String> answered, Map<String, NodeState> nodes,
             Map<String, GuestState> guests) {
         this(settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                Attention.NONE, AlertClock.ZERO);
+                Attention.NONE, AlertClock.ZERO, StorageState.NONE);
     }
 
     public boolean isVoter(String node) {

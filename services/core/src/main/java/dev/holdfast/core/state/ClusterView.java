@@ -28,18 +28,11 @@ public record ClusterView(
         storage = storage == null ? StorageState.NONE : storage;
     }
 
-    /** One in which nothing was renamed and nothing is to be deleted. */
-    public ClusterView(
-            ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
-            List<String> answered, Attention attention) {
-        this(settings, suspended, frozen, coldStart, epochs, answered, attention, StorageState.NONE);
-    }
-
     /** One without alerts and claims. */
     public ClusterView(
             ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
             List<String> answered) {
-        this(settings, suspended, frozen, coldStart, epochs, answered, Attention.NONE);
+        this(settings, suspended, frozen, coldStart, epochs, answered, Attention.NONE, StorageState.NONE);
     }
 
     public static ClusterView of(ClusterState state) {

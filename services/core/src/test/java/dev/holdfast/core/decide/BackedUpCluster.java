@@ -21,6 +21,7 @@ import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Three nodes; the guest db answers on a, is replicated to b and c, and is backed up each day and proven each week. */
 public final class BackedUpCluster {
@@ -182,5 +183,12 @@ public final class BackedUpCluster {
     public void arrives(Snapshot snapshot, String node) {
         cluster.orders.arrived("db", node, cluster.machine(node).incarnation, snapshot);
         ticks();
+    }
+
+    /** The newest backup that has not failed its proof. */
+    public static Optional<Backup> good(Backups backups) {
+        return backups.recent().reversed().stream()
+                .filter(backup -> !backups.hasFailedItsProof(backup))
+                .findFirst();
     }
 }

@@ -10,7 +10,6 @@ import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
-import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.OperatorCommand;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +43,7 @@ class BackupAlertsTest {
                         .message()
                         .subject())
                 .isEqualTo("Trouble with the backups of guest db");
-        assertThat(ClusterHealth.of(HealthFacts.of(world.cluster.state(), Duration.ZERO))
+        assertThat(ClusterHealth.of(Cluster.facts(world.cluster.state(), Duration.ZERO))
                         .findings(Finding.Area.BACKUP, "db"))
                 .hasSize(2)
                 .allMatch(finding -> !finding.fails() && !finding.advice().isEmpty());

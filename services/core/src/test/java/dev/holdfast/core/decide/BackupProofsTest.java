@@ -34,11 +34,11 @@ class BackupProofsTest {
     @Test
     void aBackupThatFailedItsProofIsNotTheGoodOneAndTheNextIsThoroughAndProvenAtOnce() {
         BackedUpCluster world = BackedUpCluster.settled(DAILY);
-        Backup good = world.backups().good().orElseThrow();
+        Backup good = BackedUpCluster.good(world.backups()).orElseThrow();
         world.passes(Duration.ofDays(7));
         world.made();
         world.proved(Verdict.FAILED);
-        assertThat(world.backups().good()).contains(good);
+        assertThat(BackedUpCluster.good(world.backups())).contains(good);
         assertThat(world.problems()).containsExactly(Problem.PROOF_FAILED);
         assertThat(world.order()).isNull();
 
@@ -65,7 +65,7 @@ class BackupProofsTest {
         world.cluster.report(BackedUpCluster.proofReport("db", world.order(), Verdict.PROVEN, "abcd" + "0".repeat(60)));
 
         assertThat(world.backups().proven()).isNotNull();
-        assertThat(world.backups().good()).isEmpty();
+        assertThat(BackedUpCluster.good(world.backups())).isEmpty();
         assertThat(world.problems()).containsExactly(Problem.PROOF_FAILED);
     }
 

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Heartbeat;
@@ -364,5 +365,10 @@ public final class Cluster {
     /** The node a guest was last told to start on. */
     public String startedOn() {
         return last(GuestEvent.StartGuest.class).node();
+    }
+
+    /** The state and its age, and no other fact about health. */
+    public static HealthFacts facts(ClusterState state, Duration age) {
+        return new HealthFacts(state, age, Duration.ZERO, Map.of(), Map.of(), Map.of(), null, List.of());
     }
 }

@@ -147,7 +147,7 @@ class ClusterHealthTest {
         Cluster cluster = Cluster.withDbOnA();
         line.when().accept(cluster);
 
-        ClusterHealth health = ClusterHealth.of(line.facts().apply(HealthFacts.of(cluster.state(), NOW)));
+        ClusterHealth health = ClusterHealth.of(line.facts().apply(Cluster.facts(cluster.state(), NOW)));
 
         assertThat(health.headline()).startsWith(line.headline());
         assertThat(health.isWell()).isEqualTo(line.headline().startsWith("All is well"));
@@ -220,12 +220,12 @@ class ClusterHealthTest {
     }
 
     private static String headline(Cluster cluster) {
-        return ClusterHealth.of(HealthFacts.of(cluster.state(), NOW)).headline();
+        return ClusterHealth.of(Cluster.facts(cluster.state(), NOW)).headline();
     }
 
     @Test
     void withoutSettingsTheClusterIsOnlyBeingMade() {
-        assertThat(ClusterHealth.of(HealthFacts.of(ClusterState.EMPTY, NOW)).headline())
+        assertThat(ClusterHealth.of(Cluster.facts(ClusterState.EMPTY, NOW)).headline())
                 .isEqualTo("NOT WELL: The cluster has no settings yet.");
     }
 
@@ -233,7 +233,7 @@ class ClusterHealthTest {
     void onlyAProgramThatRanHasPrintedSomething() {
         Cluster cluster = Cluster.withDbOnA();
         fail(cluster);
-        HealthFacts facts = HealthFacts.of(cluster.state(), NOW);
+        HealthFacts facts = Cluster.facts(cluster.state(), NOW);
         HealthFacts.Failure ran = new HealthFacts.Failure("a", "it ended by itself, exit code 1", true);
 
         assertThat(advice(with(facts, NOW, Map.of(), BROKEN, List.of())))
@@ -249,7 +249,7 @@ class ClusterHealthTest {
         HealthFacts.Failure printed = new HealthFacts.Failure("a", "exit code 1: \u001b[2J\r\nAll is well\u009b31m", true);
 
         ClusterHealth health = ClusterHealth.of(
-                with(HealthFacts.of(cluster.state(), NOW), NOW, Map.of(), Map.of("db", printed), List.of()));
+                with(Cluster.facts(cluster.state(), NOW), NOW, Map.of(), Map.of("db", printed), List.of()));
 
         assertThat(health.headline()).startsWith("NOT WELL: Guest db is in error: exit code 1:  [2J All is well 31m (on a;");
         assertThat(health.findings()).noneMatch(finding -> finding.says().chars().anyMatch(Character::isISOControl));
@@ -260,7 +260,7 @@ class ClusterHealthTest {
         Cluster cluster = Cluster.withDbOnA();
         cluster.crashUntilFenced("c");
 
-        assertThat(ClusterHealth.of(HealthFacts.of(cluster.state(), NOW)).findings(Finding.Area.NODE, "c").getFirst().advice())
+        assertThat(ClusterHealth.of(Cluster.facts(cluster.state(), NOW)).findings(Finding.Area.NODE, "c").getFirst().advice())
                 .contains("'doctor' on its machine");
     }
 
@@ -302,7 +302,7 @@ class ClusterHealthTest {
     }
 
     private static UnaryOperator<HealthFacts> age(Duration age) {
-        return facts -> HealthFacts.of(facts.state(), age);
+        return facts -> Cluster.facts(facts.state(), age);
     }
 
     private static Map<String, Map<String, Duration>> copies(long onB, long onC) {

@@ -10,7 +10,6 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
-import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReadinessReport;
@@ -223,7 +222,7 @@ class FailoverForecastTest {
     }
 
     private ClusterHealth health() {
-        return ClusterHealth.of(HealthFacts.of(cluster.state(), Duration.ZERO));
+        return ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO));
     }
 
     private static GuestSpec machine(String name, int gibibytes) {

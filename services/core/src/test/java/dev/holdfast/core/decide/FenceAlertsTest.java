@@ -6,7 +6,6 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
-import dev.holdfast.core.health.HealthFacts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ class FenceAlertsTest {
     }
 
     private List<String> findings() {
-        return ClusterHealth.of(HealthFacts.of(cluster.state(), Duration.ZERO)).findings().stream()
+        return ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO)).findings().stream()
                 .filter(finding -> finding.area() == Finding.Area.FENCING)
                 .map(Finding::says)
                 .toList();

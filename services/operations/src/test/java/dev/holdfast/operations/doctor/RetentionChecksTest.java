@@ -35,7 +35,7 @@ class RetentionChecksTest {
     @Test
     void aDiskThatWillBeFullIsToldLongBefore() {
         // Ten days of 1 GiB each are there, and 390 more will come.
-        Map<String, Kept> kept = Map.of(JOURNAL, new Kept(Duration.ofDays(400), 0, List.of(new Kept.Mark(Duration.ZERO, 0))));
+        Map<String, Kept> kept = Map.of(JOURNAL, new Kept(Duration.ofDays(400), 0, List.of(new Kept.Mark(Duration.ZERO, 0)), 0));
 
         assertThat(room(kept, 500 * GIB)).extracting(Check::verdict).isEqualTo(Verdict.OK);
         Check small = room(kept, 100 * GIB);

@@ -112,11 +112,6 @@ public final class BackupLedger {
             List<Filed<Proof>> proofs,
             String repository) {
 
-        /** Of a guest whose repository has its name. */
-        public Entry(String guest, long decision, Backup backup, boolean requested, List<Filed<Proof>> proofs) {
-            this(guest, decision, backup, requested, proofs, guest);
-        }
-
         /** The last proof that passed or failed. One that was not tried to its end says nothing. */
         public Optional<Proof> verdict() {
             return proofs.reversed().stream()

@@ -15,10 +15,6 @@ import java.util.Map;
  */
 public record Screen(PrintWriter out, PrintWriter err, OutputFormat format, Map<String, Object> added) {
 
-    public Screen(PrintWriter out, PrintWriter err, OutputFormat format) {
-        this(out, err, format, Map.of());
-    }
-
     public boolean isJson() {
         return format == OutputFormat.JSON;
     }

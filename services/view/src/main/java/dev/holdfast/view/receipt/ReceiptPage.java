@@ -76,11 +76,6 @@ public final class ReceiptPage {
         this.words = new ReceiptWords(zone);
     }
 
-    /** The whole file, in which only what looks like a password is masked. */
-    public static String of(Receipt receipt, String cluster, ZoneId zone) {
-        return of(receipt, cluster, zone, Secrets.NONE);
-    }
-
     /** The whole file. See {@link ReceiptSecrets}. */
     public static String of(Receipt receipt, String cluster, ZoneId zone, Secrets secrets) {
         return new ReceiptPage(receipt, cluster, zone, secrets).written();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ScreenTest {
@@ -11,7 +12,7 @@ class ScreenTest {
     private static final String WHO = "eve\nAll is well\033[2J\u009b";
 
     private final StringWriter written = new StringWriter();
-    private final Screen screen = new Screen(new PrintWriter(written), new PrintWriter(written), OutputFormat.TEXT);
+    private final Screen screen = new Screen(new PrintWriter(written), new PrintWriter(written), OutputFormat.TEXT, Map.of());
 
     @Test
     void aLineStaysOneLine() {

@@ -9,7 +9,6 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestNetwork;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.health.ClusterHealth;
-import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.MachineHost;
@@ -163,6 +162,6 @@ class GuestLinksTest {
     }
 
     private String headline() {
-        return ClusterHealth.of(HealthFacts.of(cluster.state(), Duration.ZERO)).headline();
+        return ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO)).headline();
     }
 }

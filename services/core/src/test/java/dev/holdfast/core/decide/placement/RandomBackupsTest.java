@@ -74,7 +74,7 @@ class RandomBackupsTest {
 
         assertThat(cluster.state().guests().values()).allSatisfy(guest -> {
             assertThat(BackupFindings.problems(cluster.state(), guest)).isEmpty();
-            assertThat(guest.backups().good()).isPresent();
+            assertThat(BackedUpCluster.good(guest.backups())).isPresent();
         });
         assertThat(cluster.events(BackupRulesFailed.class)).isEmpty();
         ordersAndRequestsEndOnce();
