@@ -20,6 +20,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
+import dev.holdfast.encoding.binding.Binding;
 import dev.holdfast.encoding.journal.JournalHead;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,12 +34,8 @@ final class RecordTypes {
                     AlertReport.class, ReadinessReport.class, FenceCheck.class, PowerOnReport.class,
                     GuestEvent.ReplicaCommand.class, ReplicaReport.class, BackupReport.class, Decision.class, ClusterView.class,
                     Progress.class, JournalHead.class, NodeState.class, GuestState.class, JournalEntry.class, DeadLetter.class)
-            .flatMap(RecordTypes::records)
+            .flatMap(Binding::recordsOf)
             .toList();
 
     private RecordTypes() {}
-
-    private static Stream<Class<?>> records(Class<?> type) {
-        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(RecordTypes::records) : Stream.of(type);
-    }
 }

@@ -17,17 +17,8 @@ import org.apache.avro.Schema;
 /** Finds out how a Java type and a schema go together; the table of what goes with what is in the package's words. */
 final class AvroBinder {
 
-    private final Collection<Class<?>> known;
     /** A record that stands in many places is bound once. */
     private final Map<Schema, Map<Class<?>, Conversion>> records = new IdentityHashMap<>();
-
-    /**
-     * @param known records that may stand where an interface that is not sealed is declared; those of sealed
-     *     interfaces are found without it
-     */
-    AvroBinder(Collection<? extends Class<?>> known) {
-        this.known = List.copyOf(known);
-    }
 
     /**
      * @throws BindingException if they do not go together
@@ -51,7 +42,7 @@ final class AvroBinder {
         if (plain.isEnum()) {
             return new EnumConversion(plain, schema);
         }
-        return plain.isInterface() ? bindUnion(plain, schema) : bindRecord(plain, schema);
+        return plain.isSealed() ? bindUnion(plain, schema) : bindRecord(plain, schema);
     }
 
     private Conversion bindCollection(ParameterizedType type, Schema schema, DurationUnit unit) {
@@ -118,12 +109,10 @@ final class AvroBinder {
     }
 
     private Conversion bindUnion(Class<?> type, Schema schema) {
-        Set<Class<?>> candidates = new LinkedHashSet<>();
-        collect(type, candidates);
-        UnionConversion union = new UnionConversion(!schema.isUnion());
-        Set<Class<?>> matched = bindBranches(candidates, schema, union);
-        if (type.isSealed() && !matched.containsAll(candidates)) {
-            candidates.removeAll(matched);
+        Set<Class<?>> candidates = new LinkedHashSet<>(Binding.recordsOf(type).toList());
+        UnionConversion union = bindBranches(candidates, schema);
+        candidates.removeIf(union::has);
+        if (!candidates.isEmpty()) {
             throw BindingException.of("", "the union for " + type.getSimpleName() + " lacks " + candidates);
         }
         return union;
@@ -132,19 +121,11 @@ final class AvroBinder {
     /** Each branch of the union is one of the candidates; there may be candidates without a branch. */
     UnionConversion bindBranches(Collection<? extends Class<?>> candidates, Schema schema) {
         UnionConversion union = new UnionConversion(!schema.isUnion());
-        bindBranches(candidates, schema, union);
-        return union;
-    }
-
-    private Set<Class<?>> bindBranches(
-            Collection<? extends Class<?>> candidates, Schema schema, UnionConversion union) {
-        Set<Class<?>> matched = new HashSet<>();
         for (Schema branch : schema.isUnion() ? schema.getTypes() : List.of(schema)) {
             Class<?> match = onlyMatch(branch, candidates);
-            matched.add(match);
             union.add(match, branch.getFullName(), bindRecord(match, branch));
         }
-        return matched;
+        return union;
     }
 
     private static Class<?> onlyMatch(Schema branch, Collection<? extends Class<?>> candidates) {
@@ -155,18 +136,6 @@ final class AvroBinder {
                     + " must be named after exactly one of the records that can stand here; it is after " + matches);
         }
         return matches.getFirst();
-    }
-
-    private void collect(Class<?> type, Set<Class<?>> leaves) {
-        if (!type.isInterface()) {
-            leaves.add(type);
-        } else if (type.isSealed()) {
-            for (Class<?> permitted : type.getPermittedSubclasses()) {
-                collect(permitted, leaves);
-            }
-        } else {
-            known.stream().filter(type::isAssignableFrom).forEach(leaves::add);
-        }
     }
 
     private static boolean isNamed(Schema schema, Class<?> type) {

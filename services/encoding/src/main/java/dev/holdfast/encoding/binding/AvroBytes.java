@@ -103,11 +103,7 @@ public final class AvroBytes {
      * <p>Each element has a byte at least, or there could be any number of them in no bytes at all.
      */
     int readBlock() {
-        long count = readLong();
-        if (count < 0 || count > left()) {
-            throw new IllegalStateException("too short for what it says it holds");
-        }
-        return (int) count;
+        return length();
     }
 
     /** Which branch of a union with so many follows. */

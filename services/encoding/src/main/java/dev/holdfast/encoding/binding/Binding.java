@@ -1,7 +1,7 @@
 package dev.holdfast.encoding.binding;
 
 import java.util.Collection;
-import java.util.List;
+import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.IndexedRecord;
 
@@ -26,7 +26,7 @@ public final class Binding<T> {
      * @throws BindingException if they do not go together, naming the component
      */
     public static <T> Binding<T> of(Class<T> type, Schema schema) {
-        return new Binding<>(type, new AvroBinder(List.of()).bind(type, schema, null));
+        return new Binding<>(type, new AvroBinder().bind(type, schema, null));
     }
 
     /**
@@ -36,7 +36,12 @@ public final class Binding<T> {
      * @throws BindingException if they do not go together, naming the component
      */
     public static <T> Binding<T> ofUnion(Class<T> type, Collection<? extends Class<?>> known, Schema schema) {
-        return new Binding<>(type, new AvroBinder(known).bindBranches(known, schema));
+        return new Binding<>(type, new AvroBinder().bindBranches(known, schema));
+    }
+
+    /** The records that a sealed interface stands for, or the record itself. */
+    public static Stream<Class<?>> recordsOf(Class<?> type) {
+        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(Binding::recordsOf) : Stream.of(type);
     }
 
     /**

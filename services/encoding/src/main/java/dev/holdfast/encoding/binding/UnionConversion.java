@@ -28,6 +28,10 @@ final class UnionConversion implements Conversion {
         inOrder.add(conversion);
     }
 
+    boolean has(Class<?> type) {
+        return byClass.containsKey(type);
+    }
+
     int branches() {
         return inOrder.size();
     }

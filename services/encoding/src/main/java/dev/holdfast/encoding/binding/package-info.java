@@ -11,7 +11,7 @@
  *   <tr><td>Instant</td><td>long with logical type timestamp-millis; finer parts are cut off</td></tr>
  *   <tr><td>enum</td><td>enum with the same symbols</td></tr>
  *   <tr><td>record</td><td>record of the same name, or of the enclosing type's name and its own</td></tr>
- *   <tr><td>sealed interface, other interface</td><td>union of records</td></tr>
+ *   <tr><td>sealed interface</td><td>union of records</td></tr>
  *   <tr><td>List, Collection</td><td>array</td></tr>
  *   <tr><td>Map with String keys</td><td>map, written in key order</td></tr>
  *   <tr><td>anything that may be null</td><td>union with null</td></tr>
