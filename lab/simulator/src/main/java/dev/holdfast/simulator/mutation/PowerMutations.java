@@ -131,7 +131,8 @@ final class PowerMutations {
                 state.nodes(),
                 state.guests(),
                 state.attention(),
-                state.clock(), StorageState.NONE);
+                state.clock(),
+                StorageState.NONE);
     }
 
     static Parts orderNotCompared() {

@@ -62,7 +62,8 @@ class BackupTableTest {
                                             "restic",
                                             ""),
                                     false,
-                                    List.of(), guest))
+                                    List.of(),
+                                    guest))
                             .toList(),
                     null);
         }

@@ -148,7 +148,8 @@ public final class SampleReadings {
                 state.coldStart(),
                 state.epochs(),
                 state.answered(),
-                attention, StorageState.NONE);
+                attention,
+                StorageState.NONE);
         return withState(reading, view.with(Progress.of(state), state.nodes(), state.guests()));
     }
 

@@ -165,7 +165,10 @@ final class PowerCuts {
         }
         List<FenceLevel> levels = usable(turn.state(), node);
         int tries = tries(node, CutPurpose.BY_HAND).size();
-        boolean mayRepeat = tries > 0 && tries < MOST_ORDERS && !levels.isEmpty() && !turn.state().isHalted();
+        boolean mayRepeat = tries > 0
+                && tries < MOST_ORDERS
+                && !levels.isEmpty()
+                && !turn.state().isHalted();
         if (!mayRepeat || !order(turn, node, CutPurpose.BY_HAND, levels, "a person asked for it")) {
             turn.decide(
                     Rule.POWER_FENCING,
@@ -213,7 +216,8 @@ final class PowerCuts {
         long rounds = Math.max(
                 settings.suspectRounds(),
                 Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
-        return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
+        return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
+                && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
     }
 
     private static List<CutOrder> tries(NodeState node, CutPurpose purpose) {

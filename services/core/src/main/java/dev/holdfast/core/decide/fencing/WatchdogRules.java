@@ -94,8 +94,7 @@ public final class WatchdogRules {
             }
         }
         if (!node.isLive()) {
-            return node.name() + " is " + node.liveness().word()
-                    + "; only a live node can be tested";
+            return node.name() + " is " + node.liveness().word() + "; only a live node can be tested";
         }
         if (!WatchdogDevice.isNamedBy(node.guardKind())) {
             return node.name() + " has no watchdog device; set 'watchdog' in its node.yaml and restart it";

@@ -24,7 +24,8 @@ public final class FencingChangeRule {
         }
         for (NodeState node : state.nodes().values()) {
             String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : busy(node);
-            if (busy != null && !next.levelsOf(node.name()).equals(state.settings().levelsOf(node.name()))) {
+            if (busy != null
+                    && !next.levelsOf(node.name()).equals(state.settings().levelsOf(node.name()))) {
                 return busy + ": its levels cannot change now; ask again when that is over";
             }
         }

@@ -72,7 +72,8 @@ public final class GuestMaintenance {
         if (maintenance.silent() && guest.isWanted() && guest.phase() instanceof GuestPhase.Running running) {
             turn.decide(
                     Rule.RESTART_POLICY,
-                    GuestEvent.StopGuest.of(guest.name(), running.runner(), true, "it does not answer at the end of its maintenance"));
+                    GuestEvent.StopGuest.of(
+                            guest.name(), running.runner(), true, "it does not answer at the end of its maintenance"));
         }
         return true;
     }

@@ -85,7 +85,7 @@ public final class Renames {
             if (guest.phase() instanceof GuestPhase.Running running) {
                 stop(turn, guest, running.runner());
             } else if (guest.runners().isEmpty() && !state.isNamedAsRunning(name) && !state.isNamedAsRunning(to)) {
-                // No heartbeat names it: one that names a guest which the log does not know puts the log in doubt (rule R10).
+                // Not earlier: a heartbeat that names an unknown guest puts the log in doubt (rule R10).
                 if (BackupRules.isBackedUp(guest)) {
                     BackupOrders.cancel(turn, name, "the guest is renamed");
                 }
@@ -99,9 +99,7 @@ public final class Renames {
     private static void stop(Turn turn, GuestState guest, Runner runner) {
         if (guest.requested() != RequestedState.IGNORED
                 && turn.state().node(runner.node()).isLive()) {
-            turn.decide(
-                    Rule.OPERATOR,
-                    GuestEvent.StopGuest.of(guest.name(), runner, false, "it is being renamed"));
+            turn.decide(Rule.OPERATOR, GuestEvent.StopGuest.of(guest.name(), runner, false, "it is being renamed"));
         }
     }
 }
