@@ -2,6 +2,7 @@ package dev.holdfast.core.decide;
 
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.PlainText;
+import java.time.Duration;
 
 /** Free text as it goes into the state: one line of limited length. */
 public final class StoredText {
@@ -25,5 +26,14 @@ public final class StoredText {
         return line.codePointCount(0, line.length()) <= longest
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, longest)) + "...";
+    }
+
+    /** In whole seconds, minutes or hours. */
+    public static String span(Duration time) {
+        long seconds = time.toSeconds();
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        return seconds < 7_200 ? seconds / 60 + " m" : seconds / 3_600 + " h";
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
@@ -190,10 +191,6 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
 
     /** Two figures are enough in a sentence. */
     static String rounded(Duration duration) {
-        long seconds = Math.max(1, duration.toSeconds());
-        if (seconds < 120) {
-            return seconds + " s";
-        }
-        return seconds < 7_200 ? seconds / 60 + " m" : seconds / 3_600 + " h";
+        return StoredText.span(Duration.ofSeconds(Math.max(1, duration.toSeconds())));
     }
 }

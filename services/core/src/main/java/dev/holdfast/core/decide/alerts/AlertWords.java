@@ -15,14 +15,13 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
 /** The sentences of troubles and alerts. They are stored in decisions and a replay compares them: never reword them. */
-public final class AlertWords {
+final class AlertWords {
 
     private static final String WARNING = "Warning: ";
     private static final int MOST_LINES = 30;
@@ -207,7 +206,8 @@ public final class AlertWords {
         return (isInMaintenance
                         ? "Node " + id.name() + " is in maintenance now"
                         : "The trouble with " + id + " is over")
-                + ", after " + span(trouble.wellSince().minus(trouble.since())) + ". It was: " + trouble.says() + ".";
+                + ", after " + StoredText.span(trouble.wellSince().minus(trouble.since())) + ". It was: "
+                + trouble.says() + ".";
     }
 
     private static String names(List<TroubleId> ids) {
@@ -223,13 +223,5 @@ public final class AlertWords {
         return String.join("\n", shown)
                 + (all.size() > shown.size() ? "\n... and " + (all.size() - shown.size()) + " more." : "")
                 + "\n\n'holdfast status' shows the present state and what to do.";
-    }
-
-    public static String span(Duration time) {
-        long seconds = time.toSeconds();
-        if (seconds < 120) {
-            return seconds + " s";
-        }
-        return seconds < 7_200 ? seconds / 60 + " m" : seconds / 3_600 + " h";
     }
 }

@@ -109,6 +109,6 @@ final class Claims {
 
     private static String holder(ClusterState state, Claim claim) {
         return Claim.personOf(claim.who()) + " has worked on " + claim.subject() + " since " + TIME.format(claim.at())
-                + " (" + AlertWords.span(state.clock().now().minus(claim.since())) + ")";
+                + " (" + StoredText.span(state.clock().now().minus(claim.since())) + ")";
     }
 }

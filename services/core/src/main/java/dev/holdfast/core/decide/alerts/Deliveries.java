@@ -78,18 +78,7 @@ final class Deliveries {
                 && (isAwaited
                         || report.attempt() < delivery.attempt()
                         || report.node().equals(delivery.node()))) {
-            AlertMessage message = delivery.message();
-            turn.decide(
-                    Rule.OWN_REPORT,
-                    new AttentionEvent.AlertAnswered(new AlertResult(
-                            message.id(),
-                            message.commandId(),
-                            message.subject(),
-                            report.node(),
-                            true,
-                            detail,
-                            report.at(),
-                            null)));
+            turn.decide(Rule.OWN_REPORT, answered(delivery, report.node(), true, detail, report.at(), null));
         } else if (isAwaited) {
             fail(turn, delivery, detail, report.at());
         }
@@ -111,22 +100,20 @@ final class Deliveries {
     }
 
     private static void fail(Turn turn, AlertDelivery delivery, String detail, Instant at) {
-        AlertMessage message = delivery.message();
         Duration retryIn = retryIn(turn.state(), delivery);
         turn.decide(
                 at == null ? Rule.ALERT : Rule.OWN_REPORT,
-                new AttentionEvent.AlertAnswered(new AlertResult(
-                        message.id(),
-                        message.commandId(),
-                        message.subject(),
-                        delivery.node(),
-                        false,
-                        detail,
-                        at,
-                        retryIn)));
+                answered(delivery, delivery.node(), false, detail, at, retryIn));
         if (Duration.ZERO.equals(retryIn)) {
             retry(turn, delivery);
         }
+    }
+
+    private static AttentionEvent answered(
+            AlertDelivery delivery, String node, boolean sent, String detail, Instant at, Duration retryIn) {
+        AlertMessage message = delivery.message();
+        return new AttentionEvent.AlertAnswered(
+                new AlertResult(message.id(), message.commandId(), message.subject(), node, sent, detail, at, retryIn));
     }
 
     private static Duration retryIn(ClusterState state, AlertDelivery delivery) {

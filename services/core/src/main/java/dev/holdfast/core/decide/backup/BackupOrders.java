@@ -5,8 +5,8 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupRequest;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.decide.Rules;
+import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.alerts.AlertWords;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.state.BackupObservation;
@@ -78,7 +78,7 @@ public final class BackupOrders {
                 || !turn.state().isNode(order.node())) {
             withdraw(guest(), order.node() + " is gone or has restarted");
         } else if (schedule().isOver(LONGEST_SILENCE, schedule().times().heard())) {
-            withdraw(guest(), order.node() + " has reported nothing for " + AlertWords.span(LONGEST_SILENCE));
+            withdraw(guest(), order.node() + " has reported nothing for " + StoredText.span(LONGEST_SILENCE));
         }
     }
 

@@ -192,8 +192,9 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         };
     }
 
+    /** What is on its way there counts: all guests of a node that failed are placed before the first of them starts. */
     private static Comparator<String> byPreference(ClusterState state, GuestState guest) {
-        return byPreference(state, guest, node -> load(state, node));
+        return byPreference(state, guest, node -> state.load(node).guests());
     }
 
     /** @param load how many guests a node has */
@@ -204,11 +205,6 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
                 .thenComparing(node -> RoleRules.leads(state.node(node)))
                 .thenComparingLong(load)
                 .thenComparingInt(state::positionOf);
-    }
-
-    /** What is on its way there counts: all guests of a node that failed are placed before the first of them starts. */
-    private static long load(ClusterState state, String node) {
-        return state.load(node).guests();
     }
 
     /** Whether it may run there, or is on its way. */

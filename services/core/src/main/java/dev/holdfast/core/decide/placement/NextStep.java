@@ -28,14 +28,12 @@ public final class NextStep {
     public static boolean take(Turn turn, GuestState guest) {
         return GuestMaintenance.expire(turn, guest) || switch (guest.phase()) {
             case GuestPhase.Idle idle -> whenIdle(turn, guest);
-            case GuestPhase.Promoting p -> voidIfFound(turn, guest, p.node())
-                    || voidUnlessActing(turn, guest, p.node(), isActing(turn, p));
+            case GuestPhase.Promoting p -> voidIfFound(turn, guest, p.node()) || voidUnlessActing(turn, guest, p);
             case GuestPhase.Promoted p -> whenPromoted(turn, guest, p);
             case GuestPhase.Handing handing -> voidIfFound(turn, guest, handing.target())
                     || whenHanding(turn, guest, handing);
             case GuestPhase.Running running -> whenRunning(turn, guest, running);
-            case GuestPhase.Starting starting -> false;
-            case GuestPhase.Stopping stopping -> false;
+            case GuestPhase.Starting _, GuestPhase.Stopping _ -> false;
             case GuestPhase.Errored errored -> forgetIfRemoving(turn, guest) || ErrorRetries.take(turn, guest, errored);
         };
     }
@@ -83,18 +81,15 @@ public final class NextStep {
         return false;
     }
 
-    private static boolean isActing(Turn turn, GuestPhase.Promoting promoting) {
-        return turn.state().node(promoting.node()).isActing(promoting.incarnation());
-    }
-
     /** A runner turned up that the log did not know: the volume being handed over or promoted is not the newest. */
     private static boolean voidIfFound(Turn turn, GuestState guest, String node) {
         return !guest.runners().isEmpty()
                 && isVoid(turn, guest, node, "it may still run on " + guest.runners().getFirst());
     }
 
-    private static boolean voidUnlessActing(Turn turn, GuestState guest, String node, boolean acting) {
-        return !acting && isVoid(turn, guest, node, node + " is not the node any more that was asked");
+    private static boolean voidUnlessActing(Turn turn, GuestState guest, GuestPhase.Promoting promoting) {
+        return !turn.state().node(promoting.node()).isActing(promoting.incarnation())
+                && isVoid(turn, guest, promoting.node(), promoting.node() + " is not the node any more that was asked");
     }
 
     private static boolean isVoid(Turn turn, GuestState guest, String node, String reason) {
