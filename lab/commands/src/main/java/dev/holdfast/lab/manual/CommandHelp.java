@@ -1,5 +1,8 @@
 package dev.holdfast.lab.manual;
 
+import dev.holdfast.cli.verb.Change;
+import java.lang.reflect.Field;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ record CommandHelp(
                 oneLine(new Help(spec, Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0)),
                 lines(usage.description()).filter(line -> !line.isBlank()).toList(),
                 Stream.<ArgSpec>concat(spec.positionalParameters().stream(), spec.options().stream())
+                        .sorted(Comparator.comparing(CommandHelp::isOfEveryChange))
                         .filter(argument -> !argument.hidden() && !argument.inherited())
                         .map(argument -> new Entry(term(argument), oneLine(argument.description())))
                         .toList(),
@@ -84,5 +88,10 @@ record CommandHelp(
 
     private static String installed(String text) {
         return text.replace("./holdfast ", "holdfast ").replaceAll("\\./holdfast$", "holdfast");
+    }
+
+    /** These come after a command's own. */
+    private static boolean isOfEveryChange(ArgSpec argument) {
+        return argument.userObject() instanceof Field field && field.getDeclaringClass() == Change.class;
     }
 }

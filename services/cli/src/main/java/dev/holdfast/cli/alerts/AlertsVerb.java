@@ -1,16 +1,11 @@
 package dev.holdfast.cli.alerts;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.alerts.AlertRequests;
-import picocli.CommandLine.Mixin;
 
 /** A command that asks the cluster something about alerts. */
-abstract class AlertsVerb extends Verb {
-
-    @Mixin
-    protected Change change;
+abstract class AlertsVerb extends ChangingVerb {
 
     /** Asks, shows the answer and returns the exit code. */
     final int askAndShow(OperatorCommand.AttentionRequest request) {

@@ -3,7 +3,6 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.check.AuditResult;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.audit.JournalAudit;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
@@ -12,7 +11,6 @@ import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import java.time.Instant;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Whether the journal is what was written. */
@@ -37,10 +35,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast audit --signatures signatures.txt --key key.pub.pem",
             "  ./holdfast audit --file incident.journal",
         })
-public final class AuditCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class AuditCommand extends JournalVerb implements TopCommand {
 
     @Option(
             names = "--signatures",

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.audit;
 
 import dev.holdfast.audit.check.Signature;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.audit.JournalAudit;
 import dev.holdfast.operations.audit.Keys;
 import dev.holdfast.operations.audit.SignatureFile;
@@ -10,7 +9,6 @@ import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** An operator's word on where the journal stands. */
@@ -27,10 +25,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  ./holdfast audit sign --key key.pem --out signatures.txt",
         })
-final class AuditSign extends Verb {
-
-    @Mixin
-    private JournalOption journal;
+final class AuditSign extends JournalVerb {
 
     @Option(names = "--key", required = true, paramLabel = "PEM", description = "Private key (Ed25519, PEM).")
     private Path key;

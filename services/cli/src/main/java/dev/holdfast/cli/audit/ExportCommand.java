@@ -2,7 +2,6 @@ package dev.holdfast.cli.audit;
 
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.audit.JournalExport;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
@@ -12,7 +11,6 @@ import dev.holdfast.view.output.Size;
 import java.nio.file.Path;
 import java.time.Instant;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,10 +26,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast export all.journal",
             "  ./holdfast export incident.journal --from 2h --mask-names",
         })
-public final class ExportCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class ExportCommand extends JournalVerb implements TopCommand {
 
     @Parameters(paramLabel = "FILE", description = "File to create. It must not exist.")
     private Path target;

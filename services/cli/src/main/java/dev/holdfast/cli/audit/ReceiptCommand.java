@@ -3,7 +3,6 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Json;
@@ -16,7 +15,6 @@ import dev.holdfast.view.receipt.ReceiptWords;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,10 +30,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast receipt 42 --html outage-42.html    a page to print, sign and file",
             "  ./holdfast receipt 42 --file incident.journal  from an exported journal, without a cluster",
         })
-public final class ReceiptCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class ReceiptCommand extends JournalVerb implements TopCommand {
 
     @Parameters(
             arity = "0..1",

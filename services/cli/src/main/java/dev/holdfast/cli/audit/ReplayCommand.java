@@ -4,14 +4,12 @@ import dev.holdfast.audit.replay.Mismatch;
 import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Decides everything again and compares. */
@@ -26,10 +24,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast replay",
             "  ./holdfast replay --file incident.journal",
         })
-public final class ReplayCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class ReplayCommand extends JournalVerb implements TopCommand {
 
     @Option(
             names = "--from",

@@ -6,7 +6,6 @@ import dev.holdfast.audit.timeline.Lanes.Mark;
 import dev.holdfast.audit.timeline.Picture;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
@@ -21,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What happened, as a list or as a picture. */
@@ -37,12 +35,9 @@ import picocli.CommandLine.Option;
             "  ./holdfast timeline --from 1h --guest shop-db --html incident.html",
             "  ./holdfast timeline --file incident.journal --svg incident.svg",
         })
-public final class TimelineCommand extends Verb implements TopCommand {
+public final class TimelineCommand extends JournalVerb implements TopCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
-
-    @Mixin
-    private JournalOption journal;
 
     @Option(names = "--from", paramLabel = "WHEN", description = "Start at this time, or this long ago (1h).")
     private String from;

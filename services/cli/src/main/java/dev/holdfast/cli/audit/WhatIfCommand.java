@@ -3,7 +3,6 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.whatif.Difference;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.audit.OtherSettings;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The past under other settings. */
@@ -40,10 +38,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast what-if --lease 7s --wd 3s --from 24h  would a shorter lease have been lost since yesterday?",
             "  ./holdfast what-if --without-node c -o json       which nodes would have been fenced without c as a witness?",
         })
-public final class WhatIfCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class WhatIfCommand extends JournalVerb implements TopCommand {
 
     @Option(names = "--profile", paramLabel = "NAME", description = "Use the timings of this profile: fast, default, careful or quick.")
     private String profile;

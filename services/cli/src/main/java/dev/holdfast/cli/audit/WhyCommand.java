@@ -3,7 +3,6 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.why.Explanation;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.journal.WhyAnswer;
 import dev.holdfast.view.journal.WhyFields;
@@ -11,7 +10,6 @@ import dev.holdfast.view.output.Json;
 import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,10 +26,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast why 23       the reason for decision 23 ('events -o json' shows the numbers)",
             "  ./holdfast why a --at 2026-11-23T03:12:00Z",
         })
-public final class WhyCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class WhyCommand extends JournalVerb implements TopCommand {
 
     @Parameters(paramLabel = "GUEST|NODE|DECISION", description = "Name of a guest or node, or number of a decision.")
     private String subject;

@@ -1,17 +1,15 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.backup.FollowedRequest;
 import dev.holdfast.view.Failure;
 import java.time.Duration;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command that asks for a backup or a proof, and follows the request to its end. */
-abstract class RequestVerb extends Verb {
+abstract class RequestVerb extends ChangingVerb {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
@@ -24,9 +22,6 @@ abstract class RequestVerb extends Verb {
             paramLabel = "DURATION",
             description = "How long to wait for the result; the work goes on after that. Default: no limit")
     private Duration limit;
-
-    @Mixin
-    private Change change;
 
     abstract OperatorCommand.Request request(String guest);
 

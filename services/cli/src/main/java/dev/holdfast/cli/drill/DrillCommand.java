@@ -1,9 +1,9 @@
 package dev.holdfast.cli.drill;
 
 import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.drill.DrillReport;
 import dev.holdfast.operations.drill.SwitchoverDrill;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "2:invalid command line; nothing was done",
             "3:no cluster, no answer from the cluster, or no quorum",
         })
-public final class DrillCommand extends Verb implements TopCommand {
+public final class DrillCommand extends ChangingVerb implements TopCommand {
 
     private static final String USUAL_WHY = "by hand";
 
@@ -80,9 +80,6 @@ public final class DrillCommand extends Verb implements TopCommand {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,8 +1,7 @@
 package dev.holdfast.cli.drill;
 
-import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.core.decide.membership.GapRules;
 import dev.holdfast.core.guest.DurationText;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast settings rehearse --yes            one loss",
             "  ./holdfast settings rehearse --runs 5 --yes   enough for a measurement",
         })
-public final class RehearseCommand extends Verb {
+public final class RehearseCommand extends ChangingVerb {
 
     @Option(
             names = "--runs",
@@ -48,9 +47,6 @@ public final class RehearseCommand extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,13 +1,11 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.operations.fence.FenceCheck;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.fence.LevelLines;
 import java.time.Instant;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Has every node read every level now. */
@@ -22,13 +20,10 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast fence check",
             "  ./holdfast fence check a",
         })
-public final class FenceCheckCommand extends Verb {
+public final class FenceCheckCommand extends ChangingVerb {
 
     @Parameters(arity = "0..1", paramLabel = "NODE", description = "Only the levels of this node.")
     private String node;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,8 +1,7 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.fence.FollowedPower;
 import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast fence off a --why 'it hangs'",
             "  ./holdfast fence off a --with-guests",
         })
-public final class FenceOff extends Verb {
+public final class FenceOff extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
     private String node;
@@ -42,9 +41,6 @@ public final class FenceOff extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

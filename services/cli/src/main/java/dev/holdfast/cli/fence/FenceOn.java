@@ -1,11 +1,9 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./holdfast fence on a",
         })
-public final class FenceOn extends Verb {
+public final class FenceOn extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node to switch on.")
     private String node;
@@ -30,9 +28,6 @@ public final class FenceOn extends Verb {
             defaultValue = "10m",
             description = "How long to wait for the result. The cluster goes on after that. Default: ${DEFAULT-VALUE}")
     private Duration wait;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.operations.fence.FencingChange;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.fence.PowerWords;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,16 +25,13 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast fence set fencing.yaml --why 'power fencing'",
             "  ./holdfast fence set fencing.yaml --check   only check it",
         })
-public final class FenceSet extends Verb {
+public final class FenceSet extends ChangingVerb {
 
     @Parameters(paramLabel = "FILE", description = "The fence levels of each node.")
     private Path path;
 
     @Option(names = "--check", description = "Only check the file, and show what would change.")
     private boolean check;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

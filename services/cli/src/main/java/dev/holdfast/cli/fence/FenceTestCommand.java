@@ -1,8 +1,7 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.fence.FollowedPower;
 import dev.holdfast.operations.fence.PowerSwitching;
 import java.time.Duration;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast fence test a",
             "  ./holdfast fence test a --level pdu",
         })
-public final class FenceTestCommand extends Verb {
+public final class FenceTestCommand extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node that loses its power.")
     private String node;
@@ -40,9 +39,6 @@ public final class FenceTestCommand extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,10 +1,8 @@
 package dev.holdfast.cli.fence;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.operations.fence.FencingChange;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Turns power fencing off. */
 @Command(
@@ -16,10 +14,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "  ./holdfast fence unset --why 'the PDU is being replaced'",
         })
-public final class FenceUnset extends Verb {
-
-    @Mixin
-    private Change change;
+public final class FenceUnset extends ChangingVerb {
 
     @Override
     public Integer call() {

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.guest.GuestDeclaration;
@@ -13,7 +13,6 @@ import dev.holdfast.view.read.StateReader;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest add infra/examples/guest.yaml --check    only check the file",
             "  ./holdfast guest add infra/examples/guest.yaml --why 'ticket 4711'",
         })
-final class GuestAdd extends Verb {
+final class GuestAdd extends ChangingVerb {
 
     @Parameters(paramLabel = "FILE", description = "The guest's specification. The example file below explains the fields.")
     private Path file;
@@ -43,9 +42,6 @@ final class GuestAdd extends Verb {
     @Option(names = "--fresh", description = {
             "Start with an empty volume, even if a removed guest of that name left data. New replicas replace the old ones."})
     private boolean fresh;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

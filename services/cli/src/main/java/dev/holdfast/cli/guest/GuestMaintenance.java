@@ -1,13 +1,11 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.Objects;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest maintenance on shop --for 2h --why 'system update'",
             "  ./holdfast guest maintenance off shop",
         })
-final class GuestMaintenance extends Verb {
+final class GuestMaintenance extends ChangingVerb {
 
     private static final Duration USUAL = Duration.ofHours(1);
 
@@ -43,9 +41,6 @@ final class GuestMaintenance extends Verb {
             paramLabel = "DURATION",
             description = "When maintenance ends by itself, 7 days at most. Default: 1h")
     private Duration duration;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

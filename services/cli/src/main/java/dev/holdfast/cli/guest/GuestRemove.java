@@ -2,7 +2,7 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.terminal.Confirmation;
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.operations.guest.DataDeletion;
 import dev.holdfast.view.ExitCode;
@@ -10,7 +10,6 @@ import dev.holdfast.view.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest remove shop-db",
             "  ./holdfast guest remove shop-db --delete-data",
         })
-final class GuestRemove extends Verb {
+final class GuestRemove extends ChangingVerb {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
@@ -44,9 +43,6 @@ final class GuestRemove extends Verb {
 
     @Option(names = "--yes", description = "With --delete-data: do not ask.")
     private boolean yes;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,11 +1,9 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.terminal.Confirmation;
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.operations.guest.GuestRenaming;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -17,7 +15,7 @@ import picocli.CommandLine.Parameters;
             "It keeps its data, addresses, history and backups. A running guest is stopped and started again, after a question.",
         },
         footer = "  ./holdfast guest rename shop-db orders-db --yes")
-final class GuestRename extends Verb {
+final class GuestRename extends ChangingVerb {
 
     @Parameters(index = "0", paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
@@ -27,9 +25,6 @@ final class GuestRename extends Verb {
 
     @Option(names = "--yes", description = "Restart a running guest without a question.")
     private boolean yes;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

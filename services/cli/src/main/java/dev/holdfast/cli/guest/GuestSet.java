@@ -1,11 +1,10 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.operations.guest.GuestDeclaration;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Changes a guest's specification. */
@@ -20,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest set shop-db nodes.preferred=[a,b] environment.TZ=",
             "  ./holdfast guest set erp machine.disks.0.size=80GiB",
         })
-final class GuestSet extends Verb {
+final class GuestSet extends ChangingVerb {
 
     @Parameters(index = "0", paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
@@ -31,9 +30,6 @@ final class GuestSet extends Verb {
             paramLabel = "KEY=VALUE",
             description = "Fields of the guest's file. Join nested names with a dot, for example probe.timeout=2s.")
     private List<String> assignments;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,12 +1,10 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.view.Failure;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A person's word that a node is off. */
@@ -18,13 +16,10 @@ import picocli.CommandLine.Parameters;
                     + "A node that is still on may write to data that its guests use.",
         },
         footer = "  ./holdfast fence confirm a --why 'power cable pulled'")
-final class FenceConfirm extends Verb {
+final class FenceConfirm extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node that is powered off.")
     private String node;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,11 +1,9 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.setup.node.NodeAddition;
 import dev.holdfast.view.output.Fields;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast node add d                        single-host cluster; then './holdfast node start d'",
             "  ./holdfast node add d --address 10.77.0.14   creates a folder to move to that machine",
         })
-final class NodeAdd extends Verb {
+final class NodeAdd extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "Name of the node: lowercase letters, digits and dashes. It must be new.")
     private String node;
@@ -31,9 +29,6 @@ final class NodeAdd extends Verb {
             paramLabel = "ADDRESS",
             description = "Address of the node's machine. Not for a single-host cluster. A host name is resolved once, on this machine.")
     private String address;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

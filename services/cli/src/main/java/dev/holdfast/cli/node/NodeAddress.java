@@ -1,8 +1,8 @@
 package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.operations.local.ClusterFile;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast node address b 10.1.0.12",
             "  ./holdfast node address b 10.1.0.12 --local   change only the files on this machine",
         })
-final class NodeAddress extends Verb {
+final class NodeAddress extends ChangingVerb {
 
     @Parameters(index = "0", paramLabel = "NODE", description = "The node.")
     private String node;
@@ -53,9 +53,6 @@ final class NodeAddress extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

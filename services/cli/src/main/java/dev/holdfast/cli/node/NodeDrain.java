@@ -1,8 +1,7 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.cluster.config.NodeConfig;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Parameters;
                     + "The node accepts no guests until it restarts. 'node stop' drains and stops a node in one step.",
         },
         footer = "  ./holdfast node drain a")
-final class NodeDrain extends Verb {
+final class NodeDrain extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its machine.")
     private String node;
@@ -58,9 +57,6 @@ final class NodeDrain extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,8 +1,7 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.EndMaintenance;
 import dev.holdfast.view.cost.Plan;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast node maintenance on a",
             "  ./holdfast node maintenance off a",
         })
-final class NodeMaintenance extends Verb {
+final class NodeMaintenance extends ChangingVerb {
 
     /** Whether it begins or ends. */
     enum Switch {
@@ -37,9 +36,6 @@ final class NodeMaintenance extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

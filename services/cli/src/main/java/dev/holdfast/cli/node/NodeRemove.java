@@ -1,12 +1,10 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.setup.node.NodeRemoval;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Removes a node that does not vote. */
@@ -18,13 +16,10 @@ import picocli.CommandLine.Parameters;
             "The cluster no longer uses its replicas. Its folder is moved aside. Its name cannot be used again.",
         },
         footer = "  ./holdfast node remove d")
-final class NodeRemove extends Verb {
+final class NodeRemove extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node. It must not be a voter.")
     private String node;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,11 +1,10 @@
 package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.setup.node.NodeReplacement;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Has another machine take the place of one that is lost. */
@@ -19,13 +18,10 @@ import picocli.CommandLine.Parameters;
             "Do not start the old machine again. You can still copy data from its disk by hand.",
         },
         footer = "  ./holdfast node replace b")
-final class NodeReplace extends Verb {
+final class NodeReplace extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node whose machine is lost.")
     private String node;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.node;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast node stop a",
             "  ./holdfast node stop /var/lib/holdfast/a --policy freeze",
         })
-final class NodeStop extends Verb {
+final class NodeStop extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its machine.")
     private String node;
@@ -74,9 +72,6 @@ final class NodeStop extends Verb {
             defaultValue = "5m",
             description = "How long its processes may take to end. Default: ${DEFAULT-VALUE}")
     private Duration stopTimeout;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

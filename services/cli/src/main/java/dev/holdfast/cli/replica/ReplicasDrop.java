@@ -1,10 +1,8 @@
 package dev.holdfast.cli.replica;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.OperatorCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Deletes what diverged. */
@@ -15,7 +13,7 @@ import picocli.CommandLine.Parameters;
             "The branch may be the only copy of its data, so check it first. You cannot undo this.",
         },
         footer = "  ./holdfast replicas drop shop-db a NAME")
-final class ReplicasDrop extends Verb {
+final class ReplicasDrop extends ChangingVerb {
 
     @Parameters(index = "0", paramLabel = "GUEST", description = "The guest.")
     private String guest;
@@ -25,9 +23,6 @@ final class ReplicasDrop extends Verb {
 
     @Parameters(index = "2", paramLabel = "NAME", description = "Name of the branch, as 'replicas' shows it.")
     private String name;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.replica;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.operations.replica.RequestedCopy;
 import dev.holdfast.view.ExitCode;
@@ -12,7 +11,6 @@ import dev.holdfast.view.overview.SnapshotText;
 import java.time.Duration;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 0 if every target has the snapshot. A failed transfer is retried; 'replicas' shows when.",
         },
         footer = "  ./holdfast replicate now shop-db")
-final class ReplicateNow extends Verb {
+final class ReplicateNow extends ChangingVerb {
 
     private static final Listing<RequestedCopy.Line> LISTING = new Listing<>(ReplicateNow::fields)
             .column("TARGET", RequestedCopy.Line::target)
@@ -42,9 +40,6 @@ final class ReplicateNow extends Verb {
             defaultValue = "60s",
             description = "How long to wait for the transfers. Default: ${DEFAULT-VALUE}")
     private Duration limit;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.settings;
 
 import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast settings set lease=12s wd=5s --check   only show what would change",
             "  ./holdfast settings set --profile fast --base 3   refused unless version 3 is in force",
         })
-final class SettingsSet extends Verb {
+final class SettingsSet extends ChangingVerb {
 
     @Parameters(
             arity = "0..*",
@@ -56,9 +55,6 @@ final class SettingsSet extends Verb {
             paramLabel = "VERSION",
             description = "Refuse the change unless this version is in force. Default: the current version")
     private Long base;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

@@ -17,6 +17,7 @@ import dev.holdfast.view.output.Fields;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,25 +40,8 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Voters: 3, 5 or 7. Default: ${DEFAULT-VALUE}")
     private int nodes;
 
-    @Option(
-            names = "--profile",
-            paramLabel = "PROFILE",
-            defaultValue = "default",
-            description = "Timing: fast, default or careful. Default: ${DEFAULT-VALUE}")
-    private String profile;
-
-    @Option(
-            names = "--dataset",
-            paramLabel = "DATASET",
-            description = "Keep guests' volumes under this ZFS dataset of each machine. Default: plain directories")
-    private String dataset;
-
-    @Option(
-            names = "--domain",
-            paramLabel = "DOMAIN",
-            description = "Call the nodes NODE.DOMAIN.holdfast, so that one client can tell several clusters apart. "
-                    + "It cannot be changed later. Default: NODE.holdfast")
-    private String domain;
+    @Mixin
+    private ClusterOptions options;
 
     @Override
     public Integer call() {
@@ -70,11 +54,12 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
                     .formatted(here.node(), here.cluster().name()));
         });
         Blueprint blueprint =
-                new Blueprint(name, Blueprint.of(nodes, profile).nodes(), profile, Optional.empty(), Optional.ofNullable(dataset), true);
+                new Blueprint(name, Blueprint.of(nodes, options.profile).nodes(), options.profile, Optional.empty(),
+                        Optional.ofNullable(options.dataset), true);
         Lobby lobby = lobby();
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             Creation creation = new Creation(
-                    blueprint, Optional.ofNullable(domain), Greeting.ofNew(node, address()), here, lobby);
+                    blueprint, Optional.ofNullable(options.domain), Greeting.ofNew(node, address()), here, lobby);
             Systemd.requireUnit();
             String text = lobby.conclude(name, () -> creation.run(timeout()));
             return done(text, Fields.of("name", name).and("nodes", ClusterFile.read(UnitFolder.FOLDER.root()).nodes()));

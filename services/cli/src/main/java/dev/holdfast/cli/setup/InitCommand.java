@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes the folders of a cluster of machines. */
@@ -43,29 +44,11 @@ public final class InitCommand extends Verb implements TopCommand {
             description = "Name of the cluster. Default: ${DEFAULT-VALUE}")
     private String name;
 
-    @Option(
-            names = "--profile",
-            paramLabel = "PROFILE",
-            defaultValue = "default",
-            description = "Timing: fast, default or careful. Default: ${DEFAULT-VALUE}")
-    private String profile;
+    @Mixin
+    private ClusterOptions options;
 
     @Option(names = "--registry-url", paramLabel = "URL", description = "URL of a schema registry (optional). Default: none")
     private URI registryUrl;
-
-    @Option(
-            names = "--dataset",
-            paramLabel = "DATASET",
-            description = "Keep guests' volumes under this ZFS dataset of each machine, for example tank/holdfast. "
-                    + "Default: plain directories")
-    private String dataset;
-
-    @Option(
-            names = "--domain",
-            paramLabel = "DOMAIN",
-            description = "Call the nodes NODE.DOMAIN.holdfast, so that one client can tell several clusters apart. "
-                    + "It cannot be changed later. Default: NODE.holdfast")
-    private String domain;
 
     @Option(
             names = "--secure",
@@ -78,10 +61,10 @@ public final class InitCommand extends Verb implements TopCommand {
         Map<String, String> byNode = byNode();
         ClusterConfig config = MachineFolders.create(
                 folder,
-                new Blueprint(name, List.copyOf(byNode.keySet()), profile, Optional.ofNullable(registryUrl),
-                        Optional.ofNullable(dataset), secure),
+                new Blueprint(name, List.copyOf(byNode.keySet()), options.profile, Optional.ofNullable(registryUrl),
+                        Optional.ofNullable(options.dataset), secure),
                 byNode,
-                Optional.ofNullable(domain));
+                Optional.ofNullable(options.domain));
         screen().result(
                 "Made cluster " + config.name() + " in " + folder.root() + ". Next:\n" + nextSteps(folder, config),
                 Fields.of("name", config.name())

@@ -1,11 +1,10 @@
 package dev.holdfast.cli.status;
 
-import dev.holdfast.cli.audit.JournalOption;
+import dev.holdfast.cli.audit.JournalVerb;
 import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Troubles;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.health.ClusterHealth;
@@ -33,7 +32,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What runs where, and why not. */
@@ -57,10 +55,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast status --short    one sentence, for monitoring",
             "  ./holdfast status --at 10m   the state 10 minutes ago",
         })
-public final class StatusCommand extends Verb implements TopCommand {
-
-    @Mixin
-    private JournalOption journal;
+public final class StatusCommand extends JournalVerb implements TopCommand {
 
     @Option(
             names = "--at",

@@ -1,23 +1,18 @@
 package dev.holdfast.cli.trouble;
 
-import dev.holdfast.cli.verb.Change;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.trouble.Claims;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A command about the claim of one subject. */
-abstract class TroubleChange extends Verb {
+abstract class TroubleChange extends ChangingVerb {
 
     @Parameters(
             paramLabel = "SUBJECT",
             description = "A node, a guest, or 'cluster'. Write node/NAME or guest/NAME if both have that name.")
     private String subject;
-
-    @Mixin
-    private Change change;
 
     abstract OperatorCommand.Request requestFor(Subject about);
 

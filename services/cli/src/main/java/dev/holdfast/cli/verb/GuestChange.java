@@ -2,17 +2,13 @@ package dev.holdfast.cli.verb;
 
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.ClusterAccess;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A command that asks one thing of the log about one guest. Whether there is such a guest is the log's to say. */
-public abstract class GuestChange extends Verb {
+public abstract class GuestChange extends ChangingVerb {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
-
-    @Mixin
-    private Change change;
 
     /** Asks. */
     protected abstract Operator.Answer ask(Operator operator, String guest);

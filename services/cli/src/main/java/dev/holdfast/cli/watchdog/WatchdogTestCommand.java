@@ -1,8 +1,7 @@
 package dev.holdfast.cli.watchdog;
 
-import dev.holdfast.cli.verb.Change;
+import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.message.OperatorCommand.TestWatchdog;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.operations.fence.WatchdogTesting;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
                     + "again. Run this on another machine. The test goes on if you interrupt the command, and 'doctor' shows the result.",
         },
         footer = "  ./holdfast watchdog test a")
-final class WatchdogTestCommand extends Verb {
+final class WatchdogTestCommand extends ChangingVerb {
 
     @Parameters(paramLabel = "NODE", description = "The node.")
     private String node;
@@ -38,9 +37,6 @@ final class WatchdogTestCommand extends Verb {
 
     @Mixin
     private Force force;
-
-    @Mixin
-    private Change change;
 
     @Override
     public Integer call() {

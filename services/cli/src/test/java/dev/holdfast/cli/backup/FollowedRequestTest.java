@@ -224,6 +224,7 @@ class FollowedRequestTest {
                 null,
                 false,
                 Replication.NONE,
-                new Backups(order, null, request, waiting, false, List.of(), null, null, null, null));
+                new Backups(order, null, request, waiting, false, List.of(), null, null, null, null, null),
+                null);
     }
 }
