@@ -102,6 +102,7 @@ class HeartTest {
                         1,
                         Map.of(),
                         null,
+                        null,
                         null),
                 77,
                 ofMillis(200));
@@ -126,6 +127,7 @@ class HeartTest {
                         "process",
                         1,
                         Map.of("db", 5L),
+                        null,
                         null,
                         null));
     }

@@ -10,7 +10,7 @@ import dev.holdfast.backup.restic.ResticSnapshot;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.storage.restore.RestoredFolder;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.SnapshotDamaged;
@@ -218,7 +218,7 @@ public final class Archive implements BackupSource {
             try {
                 look.at(new Browsing(repository, backup.id(), description, scratch));
             } finally {
-                RestoredFolder.delete(scratch);
+                FileTree.delete(scratch);
             }
         } catch (IOException failed) {
             throw failure(backup.id(), failed);

@@ -6,10 +6,10 @@ import dev.holdfast.backup.archive.Description.Device;
 import dev.holdfast.backup.restic.Repository;
 import dev.holdfast.backup.restic.Repository.Summary;
 import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.spec.GuestSpecText;
 import dev.holdfast.storage.manifest.ManifestFile;
 import dev.holdfast.storage.manifest.ManifestFile.Counts;
-import dev.holdfast.storage.restore.RestoredFolder;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
 import java.io.IOException;
@@ -102,7 +102,7 @@ final class BackupJob {
             }
             throw failed;
         } finally {
-            RestoredFolder.delete(stage);
+            FileTree.delete(stage);
         }
     }
 
@@ -114,7 +114,7 @@ final class BackupJob {
      */
     private static long prepare(Path stage, Path volume, Description description) throws BackupException {
         try {
-            RestoredFolder.delete(stage);
+            FileTree.delete(stage);
             Files.createDirectories(
                     stage, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.createSymbolicLink(stage.resolve(Description.VOLUME), volume);

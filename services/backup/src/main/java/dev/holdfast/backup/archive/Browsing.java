@@ -7,8 +7,8 @@ import dev.holdfast.backup.archive.Description.Device;
 import dev.holdfast.backup.restic.Repository;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.ManifestFile;
-import dev.holdfast.storage.restore.RestoredFolder;
 import dev.holdfast.storage.restore.Unpacking;
 import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
 import dev.holdfast.storage.volume.SnapshotDamaged;
@@ -165,11 +165,10 @@ final class Browsing {
         }
         restore(path, entry.bytes(), progress);
         String wanted = path.below(description.root());
-        int top = RestoredFolder.bytesOf(scratch).length();
+        int top = Names.absolute(scratch).length();
         try (Stream<Path> fetched = Files.walk(scratch)) {
             Path file = fetched.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
-                    .filter(each -> VolumePath.ofBytes(
-                                    RestoredFolder.bytesOf(each).substring(top))
+                    .filter(each -> VolumePath.ofBytes(Names.absolute(each).substring(top))
                             .text()
                             .equals(wanted))
                     .findFirst()

@@ -6,6 +6,7 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.Reply;
+import dev.holdfast.host.lookup.NodeMemory;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class ProofHost implements Prover.Host, AutoCloseable {
 
     @Override
     public long spareMemory() {
-        return Math.max(0, SpareMemory.available() - job.reservedBytes());
+        return Math.max(0, NodeMemory.spare() - job.reservedBytes());
     }
 
     @Override

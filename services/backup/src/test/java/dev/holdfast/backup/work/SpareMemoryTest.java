@@ -42,9 +42,9 @@ class SpareMemoryTest {
 
     @Test
     void aContainerHasNoMoreThanItsLimitLeaves() {
-        assertThat(SpareMemory.available(MEMORY, "max\n", "")).isEqualTo(4 * GIB);
-        assertThat(SpareMemory.available(MEMORY, 3 * GIB + "\n", "anon " + GIB + "\nfile 99\nanon_thp 5\n"))
+        assertThat(MEMORY.within("max\n", "")).isEqualTo(4 * GIB);
+        assertThat(MEMORY.within(3 * GIB + "\n", "anon " + GIB + "\nfile 99\nanon_thp 5\n"))
                 .isEqualTo(2 * GIB);
-        assertThat(SpareMemory.available(NodeMemory.of("", ""), "", "")).isZero();
+        assertThat(NodeMemory.of("", "").within("", "")).isZero();
     }
 }

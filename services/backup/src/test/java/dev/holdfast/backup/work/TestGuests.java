@@ -57,7 +57,8 @@ public final class TestGuests {
                 null,
                 false,
                 Replication.NONE,
-                backups);
+                backups,
+                null);
     }
 
     public static GuestState runningOn(String node, long epoch, GuestSpec spec) {
@@ -68,7 +69,7 @@ public final class TestGuests {
         return guest(
                 spec(name, ""),
                 new GuestPhase.Idle(),
-                new Backups(order, null, null, null, false, List.of(), null, null, null, null));
+                new Backups(order, null, null, null, false, List.of(), null, null, null, null, null));
     }
 
     /** To node b in its first incarnation. */

@@ -70,16 +70,10 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         nonVoters = List.copyOf(nonVoters);
     }
 
-    /** A cluster without a domain. */
-    public ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, List<NonVoter> nonVoters,
-            String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure) {
-        this(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, Optional.empty());
-    }
-
     /** A cluster to which no node was added, and without access control. */
     public ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, String profile,
             Optional<URI> registryUrl, Optional<String> dataset) {
-        this(name, clusterId, reach, voters, List.of(), profile, registryUrl, dataset, false);
+        this(name, clusterId, reach, voters, List.of(), profile, registryUrl, dataset, false, Optional.empty());
     }
 
     /** The same with access control, or without. */

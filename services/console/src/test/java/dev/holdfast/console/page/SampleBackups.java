@@ -55,7 +55,8 @@ final class SampleBackups {
                         null,
                         null,
                         null,
-                        VAULT),
+                        VAULT,
+                        null),
                 "wiki",
                 Backups.NONE));
     }
@@ -76,7 +77,8 @@ final class SampleBackups {
                         failure,
                         PASSED,
                         proof(Proof.Verdict.FAILED, 5, text),
-                        VAULT)));
+                        VAULT,
+                        null)));
     }
 
     private static Backup backup(int number) {
@@ -120,7 +122,7 @@ final class SampleBackups {
                 "billing",
                 with(
                         guests.get("billing"),
-                        new Backups(null, null, null, null, false, RECENT, null, PASSED, null, VAULT)));
+                        new Backups(null, null, null, null, false, RECENT, null, PASSED, null, VAULT, null)));
         others.forEach((name, backups) -> guests.put(name, with(guests.get(name), backups)));
         ClusterState changed = ClusterView.of(state).with(Progress.of(state), state.nodes(), guests);
         return new Reading(NOW, new Overview(changed, well.overview().beats(), Map.of()), well.events(), "");
@@ -148,6 +150,7 @@ final class SampleBackups {
                 was.waiting(),
                 false,
                 was.replication(),
-                backups);
+                backups,
+                null);
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.core.agent;
 
 import java.time.Duration;
 
-/** The pause before a node's next incarnation. It doubles from 1 to 30 s while incarnations keep ending early. */
+/** The pause before a node's next incarnation or process. It doubles from 1 to 30 s while they keep ending early. */
 public final class RestartPause {
 
     /** A log that does not answer yet is no lapse, and a node that comes back late may be fenced meanwhile. */

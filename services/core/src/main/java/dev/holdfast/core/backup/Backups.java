@@ -33,25 +33,11 @@ public record Backups(
 
     public static final int RECENT_KEPT = 8;
 
-    public static final Backups NONE = new Backups(null, null, null, null, false, List.of(), null, null, null, null);
+    public static final Backups NONE =
+            new Backups(null, null, null, null, false, List.of(), null, null, null, null, null);
 
     public Backups {
         recent = List.copyOf(recent);
-    }
-
-    /** Without times. */
-    public Backups(
-            BackupOrder order,
-            BackupProgress progress,
-            BackupRequest request,
-            String waiting,
-            boolean late,
-            List<Backup> recent,
-            BackupFailure failure,
-            Proof proven,
-            Proof unproven,
-            TargetFacts target) {
-        this(order, progress, request, waiting, late, recent, failure, proven, unproven, target, null);
     }
 
     /** Whether the last proof of that backup failed. */

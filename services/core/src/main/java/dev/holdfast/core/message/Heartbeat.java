@@ -54,22 +54,13 @@ public record Heartbeat(
         running = Sorted.map(running);
     }
 
-    /** One that names no roles. */
-    public Heartbeat(
-            String node, String topicId, Incarnation incarnation, String bootId, long seq, Map<String, Seen> seen, long ackedSeq,
-            long ackedOffset, Duration sentAt, Duration lease, Duration wd, String guardKind, long settingsVersion,
-            Map<String, Long> running, PoolHealth pool, MachineHost host) {
-        this(node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, lease, wd, guardKind, settingsVersion,
-                running, pool, host, null);
-    }
-
     /** One that says nothing new of what the node has for virtual machines. */
     public Heartbeat(
             String node, String topicId, Incarnation incarnation, String bootId, long seq, Map<String, Seen> seen, long ackedSeq,
             long ackedOffset, Duration sentAt, Duration lease, Duration wd, String guardKind, long settingsVersion,
             Map<String, Long> running, PoolHealth pool) {
         this(node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, lease, wd, guardKind, settingsVersion,
-                running, pool, null);
+                running, pool, null, null);
     }
 
     /**

@@ -28,13 +28,6 @@ public record ClusterView(
         storage = storage == null ? StorageState.NONE : storage;
     }
 
-    /** One without alerts and claims. */
-    public ClusterView(
-            ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
-            List<String> answered) {
-        this(settings, suspended, frozen, coldStart, epochs, answered, Attention.NONE, StorageState.NONE);
-    }
-
     public static ClusterView of(ClusterState state) {
         return new ClusterView(
                 state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),

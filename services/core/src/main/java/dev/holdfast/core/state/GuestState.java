@@ -105,16 +105,6 @@ public record GuestState(
                 asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, null, null);
     }
 
-    /** One without supervision. */
-    public GuestState(
-            String name, GuestSpec spec, RequestedState requested, boolean removing, GuestPhase phase, List<Runner> runners,
-            List<Discharged> discharged, LastWriter lastWriter, Map<String, Snapshot> replicas, Collection<String> liveCopies,
-            String promotedFrom, Map<String, String> asideAsked, Move move, Snapshot finalSnapshot, int handFailures,
-            Attempts attempts, Outage outage, Waiting waiting, boolean lossAccepted, Replication replication, Backups backups) {
-        this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies, promotedFrom,
-                asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted, replication, backups, null);
-    }
-
     public static GuestState declared(GuestSpec spec) {
         return new GuestState(
                 spec.name(), spec, spec.requestedState(), false, new GuestPhase.Idle(), List.of(), List.of(), null,

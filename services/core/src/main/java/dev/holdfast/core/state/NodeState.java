@@ -81,16 +81,6 @@ public record NodeState(
         bases = Sorted.map(bases);
     }
 
-    /** One of whose power, roles and watchdog nothing is known. */
-    public NodeState(
-            String name, Incarnation incarnation, String bootId, Liveness liveness, boolean draining, boolean maintenance,
-            ShutdownPolicy shutdown, PoolVerdict poolVerdict, long lastOffset, long lastSeq, long firstSeq, Duration sentAt,
-            Duration silence, String guardKind, long settingsVersion, Map<String, Long> running, PoolHealth pool, MachineHost host,
-            Map<String, Base> bases, Incarnation refused, Replaced replaced) {
-        this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
-                sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, null, null, null, null);
-    }
-
     /** One of which nothing is known that is for virtual machines. */
     public NodeState(
             String name, Incarnation incarnation, String bootId, Liveness liveness, boolean draining, boolean maintenance,
@@ -98,7 +88,7 @@ public record NodeState(
             Duration silence, String guardKind, long settingsVersion, Map<String, Long> running, PoolHealth pool,
             Map<String, Base> bases, Incarnation refused, Replaced replaced) {
         this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
-                sentAt, silence, guardKind, settingsVersion, running, pool, null, bases, refused, replaced);
+                sentAt, silence, guardKind, settingsVersion, running, pool, null, bases, refused, replaced, null, null, null, null);
     }
 
     public static NodeState absent(String name) {

@@ -1,5 +1,6 @@
 package dev.holdfast.guard.supervisor;
 
+import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.host.process.ChildWatch;
 import dev.holdfast.host.process.Markers;
@@ -24,7 +25,7 @@ final class Kept {
     private final PidFile pidFile;
     private final ChildWatch children;
     private final Log log;
-    private final BackOff backOff = new BackOff();
+    private final RestartPause pause = new RestartPause();
     private Process process;
     private ProcessIdentity identity;
     private long startedNanos;
@@ -88,7 +89,7 @@ final class Kept {
     }
 
     private void down() {
-        Duration wait = backOff.after(Duration.ofNanos(System.nanoTime() - startedNanos));
+        Duration wait = pause.afterEnd(Duration.ofNanos(System.nanoTime() - startedNanos));
         startNotBeforeNanos = System.nanoTime() + wait.toNanos();
         process = null;
         identity = null;

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 public record NodeMemory(long total, long available) {
 
     private static final long KIB = 1024;
+    private static final Path CGROUP = Path.of("/sys/fs/cgroup");
 
     public static NodeMemory now() {
         return of(text(Path.of("/proc/meminfo")), text(Path.of("/proc/spl/kstat/zfs/arcstats")));
@@ -25,6 +26,18 @@ public record NodeMemory(long total, long available) {
         long cache = Math.max(0, number(arcstats, "size +[0-9]+") - number(arcstats, "c_min +[0-9]+"));
         // A container may see its own memory and the cache of its host.
         return new NodeMemory(total, Math.min(total, number(meminfo, "MemAvailable:") * KIB + cache));
+    }
+
+    /** What this machine, or this container, can give now. */
+    public static long spare() {
+        return now().within(text(CGROUP.resolve("memory.max")), text(CGROUP.resolve("memory.stat")));
+    }
+
+    /** The same from the texts of its cgroup. Only a container has a limit at the root of its cgroups. */
+    public long within(String limit, String stat) {
+        return limit.strip().matches("[0-9]{1,18}")
+                ? Math.clamp(Long.parseLong(limit.strip()) - number(stat, "anon") - number(stat, "shmem"), 0, available)
+                : available;
     }
 
     /** What the process holds and the kernel cannot take back; 0 if it is gone. */

@@ -89,6 +89,7 @@ final class TestNode {
                         1,
                         Map.of(),
                         null,
+                        null,
                         null));
     }
 

@@ -73,6 +73,7 @@ public class BackupMetricsTest {
                         null,
                         passed,
                         untried,
-                        new TargetFacts(true, 1000L, now)));
+                        new TargetFacts(true, 1000L, now),
+                        null));
     }
 }

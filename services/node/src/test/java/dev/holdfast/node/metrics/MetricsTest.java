@@ -2,6 +2,7 @@ package dev.holdfast.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Lapsed;
@@ -13,6 +14,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.core.state.StorageState;
 import dev.holdfast.replication.CopyStatus;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +121,7 @@ class MetricsTest {
     }
 
     private static ClusterView view(boolean suspended) {
-        return new ClusterView(null, suspended, null, null, 0, List.of());
+        return new ClusterView(null, suspended, null, null, 0, List.of(), Attention.NONE, StorageState.NONE);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdfast.node.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
@@ -15,6 +16,7 @@ import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.StorageState;
 import dev.holdfast.node.metrics.BackupMetricsTest;
 import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Measures;
@@ -144,7 +146,7 @@ class PrometheusRulesTest {
             FenceLevel bmc = new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of(), List.of(), Duration.ofSeconds(5));
             ClusterSettings settings = new ClusterSettings(1, "id", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", "")
                     .nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of("a", List.of(bmc))), "", "");
-            node.cluster = Optional.of(new ClusterView(settings, false, null, null, 0, List.of()));
+            node.cluster = Optional.of(new ClusterView(settings, false, null, null, 0, List.of(), Attention.NONE, StorageState.NONE));
             node.tally.silences().read(
                     new Heartbeat("a", "topic", new Incarnation(1, 1), "boot", 1, Map.of(), 0, -1, Duration.ZERO, Duration.ZERO,
                             Duration.ZERO, "process", 1, Map.of(), null),

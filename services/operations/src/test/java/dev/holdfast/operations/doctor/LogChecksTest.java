@@ -125,7 +125,7 @@ class LogChecksTest {
         NodeState node = NodeState.absent(name);
         return new NodeState(
                 name, node.incarnation(), node.bootId(), node.liveness(), false, false, null, null, -1, -1, 0, Duration.ZERO,
-                Duration.ZERO, null, 0, Map.of(), null, host, Map.of(), null, null);
+                Duration.ZERO, null, 0, Map.of(), null, host, Map.of(), null, null, null, null, null, null);
     }
 
     @Test

@@ -120,6 +120,10 @@ class FailoverWarningTest {
                 new MachineHost("7.2", true, gibibytes << 30, List.of()),
                 Map.of(),
                 null,
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 }

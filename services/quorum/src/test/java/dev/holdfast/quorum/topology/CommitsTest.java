@@ -138,6 +138,7 @@ class CommitsTest {
                 1,
                 Map.of(),
                 null,
+                null,
                 null);
         Topic topic = TopicCatalogue.NODE_HEARTBEATS;
         return decided(topic, beats++, node, CODECS.of(topic).encode(beat));

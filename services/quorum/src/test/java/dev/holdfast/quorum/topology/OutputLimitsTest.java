@@ -3,12 +3,14 @@ package dev.holdfast.quorum.topology;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
+import dev.holdfast.core.state.StorageState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.journal.EntityCodec;
 import dev.holdfast.encoding.journal.StateEntities;
@@ -42,6 +44,7 @@ class OutputLimitsTest {
     }
 
     private static ClusterState stateOf(int bytes) {
-        return StateEntities.assemble(List.of(new ClusterView(null, false, null, null, 0, List.of("x".repeat(bytes)))));
+        return StateEntities.assemble(List.of(new ClusterView(
+                null, false, null, null, 0, List.of("x".repeat(bytes)), Attention.NONE, StorageState.NONE)));
     }
 }

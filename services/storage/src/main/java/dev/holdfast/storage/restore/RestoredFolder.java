@@ -56,19 +56,9 @@ public final class RestoredFolder implements AutoCloseable {
         return new RestoredFolder(real);
     }
 
-    /** Deletes a folder with all in it, whatever its modes, and follows no link; nothing if it is not there. */
-    public static void delete(Path folder) throws IOException {
-        FileTree.delete(folder);
-    }
-
     /** A place on the same file system for what is fetched. It is gone in the end. */
     public Path scratch() {
         return scratch;
-    }
-
-    /** The absolute path of a file, whatever the locale: each character is one byte. */
-    public static String bytesOf(Path file) {
-        return Names.absolute(file);
     }
 
     Path path(String path) {

@@ -41,11 +41,11 @@ class BackupLinesTest {
     }
 
     private static Backups proofs(Proof proven, Proof unproven) {
-        return new Backups(null, null, null, null, false, THREE, null, proven, unproven, null);
+        return new Backups(null, null, null, null, false, THREE, null, proven, unproven, null, null);
     }
 
     private static GuestBackups at(TargetFacts target, List<Backup> recent) {
-        return guest(DAILY, new Backups(null, null, null, null, false, recent, null, null, null, target));
+        return guest(DAILY, new Backups(null, null, null, null, false, recent, null, null, null, target, null));
     }
 
     private static String room(GuestBackups... guests) {
@@ -93,6 +93,7 @@ class BackupLinesTest {
                         true,
                         THREE,
                         failure,
+                        null,
                         null,
                         null,
                         null));

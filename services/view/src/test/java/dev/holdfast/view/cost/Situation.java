@@ -146,7 +146,11 @@ final class Situation {
                         new MachineHost("7.2", true, gibibytes * GIB, List.of()),
                         node.bases(),
                         node.refused(),
-                        node.replaced())
+                        node.replaced(),
+                        null,
+                        null,
+                        null,
+                        null)
                 .withFencing(node.fencing());
     }
 }
