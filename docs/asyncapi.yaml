@@ -2371,8 +2371,8 @@ components:
     guest.specs-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
-      x-version: 5
-      x-derived-id: 1412901199
+      x-version: 6
+      x-derived-id: 2075831467
       schema:
         type: record
         name: GuestSpecsValue
@@ -2819,8 +2819,9 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows. Null: the
-                                    newest that the node which starts it knows.'
+                                  doc: 'Versioned type of the machine, for example pc-q35-7.2. A new guest that names none
+                                    is given the newest that all its nodes know. Null: the newest that the node which starts
+                                    it knows.'
                                   default: null
                                 - name: firmware
                                   type:
@@ -2831,7 +2832,7 @@ components:
                                     symbols:
                                       - BIOS
                                       - UEFI
-                                  doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
+                                  doc: What boots it. UEFI needs the package ovmf.
                                 - name: disks
                                   type:
                                     type: array
@@ -2875,6 +2876,18 @@ components:
                                             on directories, the next snapshot then reads the whole disk. A smaller one is
                                             refused. Null: the file has to be there.'
                                           default: null
+                                        - name: serial
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Serial number, 1 to 20 ASCII characters. Null: QEMU''s own, or none on virtio.'
+                                          default: null
+                                        - name: wwn
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'World wide name on scsi or sata, such as 0x5000c500a1b2c3d4. Null: none.'
+                                          default: null
                                   doc: 1 to 32 disks, in the order in which they are tried at boot.
                                 - name: network
                                   type:
@@ -2916,6 +2929,13 @@ components:
                                               - E1000E
                                               - E1000
                                           doc: How the machine sees it.
+                                        - name: vlan
+                                          type:
+                                            - 'null'
+                                            - int
+                                          doc: 'VLAN on its bridge, 1 to 4094. The machine sees untagged frames of that VLAN
+                                            alone. The bridge must filter VLANs. Null: the bridge''s default.'
+                                          default: null
                                   doc: At most 8 network cards.
                                 - name: agent
                                   type: boolean
@@ -2946,6 +2966,42 @@ components:
                                     exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
                                     as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
                                   default: true
+                                - name: os
+                                  type:
+                                    type: enum
+                                    name: MachineSpecOs
+                                    doc: 'The system in a virtual machine. OTHER: any system. LINUX: the same hardware as
+                                      other. WINDOWS: Hyper-V enlightenments, and a clock that catches up.'
+                                    symbols:
+                                      - OTHER
+                                      - LINUX
+                                      - WINDOWS
+                                  doc: The system in it. For Windows, clock is localtime and freeze is false unless the file
+                                    says otherwise.
+                                  default: OTHER
+                                - name: tpm
+                                  type: boolean
+                                  doc: Whether it has a TPM 2.0. That needs the package swtpm. Its state is in the folder
+                                    tpm of the volume.
+                                  default: false
+                                - name: secureBoot
+                                  type: boolean
+                                  doc: Whether its firmware boots only what Microsoft's keys or the distribution's have signed.
+                                    That needs uefi and a q35 type.
+                                  default: false
+                                - name: uuid
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Its SMBIOS uuid, such as 3f2a9c1e-7b4d-4e0a-9c55-0d1e2f3a4b5c. With one it also has
+                                    a generation id. A new guest that names none is given one. Null: it has neither.'
+                                  default: null
+                                - name: serial
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                  default: null
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -3598,8 +3654,8 @@ components:
     guest.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
-      x-version: 5
-      x-derived-id: 1149660216
+      x-version: 6
+      x-derived-id: 1142937905
       schema:
         type: record
         name: GuestCommandsValue
@@ -4059,8 +4115,9 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows. Null: the
-                                    newest that the node which starts it knows.'
+                                  doc: 'Versioned type of the machine, for example pc-q35-7.2. A new guest that names none
+                                    is given the newest that all its nodes know. Null: the newest that the node which starts
+                                    it knows.'
                                   default: null
                                 - name: firmware
                                   type:
@@ -4071,7 +4128,7 @@ components:
                                     symbols:
                                       - BIOS
                                       - UEFI
-                                  doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
+                                  doc: What boots it. UEFI needs the package ovmf.
                                 - name: disks
                                   type:
                                     type: array
@@ -4115,6 +4172,18 @@ components:
                                             on directories, the next snapshot then reads the whole disk. A smaller one is
                                             refused. Null: the file has to be there.'
                                           default: null
+                                        - name: serial
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Serial number, 1 to 20 ASCII characters. Null: QEMU''s own, or none on virtio.'
+                                          default: null
+                                        - name: wwn
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'World wide name on scsi or sata, such as 0x5000c500a1b2c3d4. Null: none.'
+                                          default: null
                                   doc: 1 to 32 disks, in the order in which they are tried at boot.
                                 - name: network
                                   type:
@@ -4156,6 +4225,13 @@ components:
                                               - E1000E
                                               - E1000
                                           doc: How the machine sees it.
+                                        - name: vlan
+                                          type:
+                                            - 'null'
+                                            - int
+                                          doc: 'VLAN on its bridge, 1 to 4094. The machine sees untagged frames of that VLAN
+                                            alone. The bridge must filter VLANs. Null: the bridge''s default.'
+                                          default: null
                                   doc: At most 8 network cards.
                                 - name: agent
                                   type: boolean
@@ -4186,6 +4262,42 @@ components:
                                     exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
                                     as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
                                   default: true
+                                - name: os
+                                  type:
+                                    type: enum
+                                    name: MachineSpecOs
+                                    doc: 'The system in a virtual machine. OTHER: any system. LINUX: the same hardware as
+                                      other. WINDOWS: Hyper-V enlightenments, and a clock that catches up.'
+                                    symbols:
+                                      - OTHER
+                                      - LINUX
+                                      - WINDOWS
+                                  doc: The system in it. For Windows, clock is localtime and freeze is false unless the file
+                                    says otherwise.
+                                  default: OTHER
+                                - name: tpm
+                                  type: boolean
+                                  doc: Whether it has a TPM 2.0. That needs the package swtpm. Its state is in the folder
+                                    tpm of the volume.
+                                  default: false
+                                - name: secureBoot
+                                  type: boolean
+                                  doc: Whether its firmware boots only what Microsoft's keys or the distribution's have signed.
+                                    That needs uefi and a q35 type.
+                                  default: false
+                                - name: uuid
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Its SMBIOS uuid, such as 3f2a9c1e-7b4d-4e0a-9c55-0d1e2f3a4b5c. With one it also has
+                                    a generation id. A new guest that names none is given one. Null: it has neither.'
+                                  default: null
+                                - name: serial
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                  default: null
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -4265,6 +4377,12 @@ components:
                             doc: The cluster's greatest epoch when this was ordered. The order is void for a volume that was
                               promoted later.
                     doc: 'The backup that is to replace its volume first. Null: none.'
+                    default: null
+                  - name: generationId
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'The generation id that a machine with a uuid is started with. Null: it has none.'
                     default: null
               - type: record
                 name: StopGuest
@@ -5699,8 +5817,8 @@ components:
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 8
-      x-derived-id: 1235891804
+      x-version: 9
+      x-derived-id: 1752429363
       schema:
         type: record
         name: ClusterEventsValue
@@ -6989,8 +7107,9 @@ components:
                                           type:
                                             - 'null'
                                             - string
-                                          doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows.
-                                            Null: the newest that the node which starts it knows.'
+                                          doc: 'Versioned type of the machine, for example pc-q35-7.2. A new guest that names
+                                            none is given the newest that all its nodes know. Null: the newest that the node
+                                            which starts it knows.'
                                           default: null
                                         - name: firmware
                                           type:
@@ -7001,7 +7120,7 @@ components:
                                             symbols:
                                               - BIOS
                                               - UEFI
-                                          doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
+                                          doc: What boots it. UEFI needs the package ovmf.
                                         - name: disks
                                           type:
                                             type: array
@@ -7046,6 +7165,20 @@ components:
                                                     at its next start; on directories, the next snapshot then reads the whole
                                                     disk. A smaller one is refused. Null: the file has to be there.'
                                                   default: null
+                                                - name: serial
+                                                  type:
+                                                    - 'null'
+                                                    - string
+                                                  doc: 'Serial number, 1 to 20 ASCII characters. Null: QEMU''s own, or none
+                                                    on virtio.'
+                                                  default: null
+                                                - name: wwn
+                                                  type:
+                                                    - 'null'
+                                                    - string
+                                                  doc: 'World wide name on scsi or sata, such as 0x5000c500a1b2c3d4. Null:
+                                                    none.'
+                                                  default: null
                                           doc: 1 to 32 disks, in the order in which they are tried at boot.
                                         - name: network
                                           type:
@@ -7089,6 +7222,13 @@ components:
                                                       - E1000E
                                                       - E1000
                                                   doc: How the machine sees it.
+                                                - name: vlan
+                                                  type:
+                                                    - 'null'
+                                                    - int
+                                                  doc: 'VLAN on its bridge, 1 to 4094. The machine sees untagged frames of
+                                                    that VLAN alone. The bridge must filter VLANs. Null: the bridge''s default.'
+                                                  default: null
                                           doc: At most 8 network cards.
                                         - name: agent
                                           type: boolean
@@ -7120,6 +7260,43 @@ components:
                                             thaw is repeated as soon as the agent answers. Without the freeze, the agent still
                                             serves probes and moves.
                                           default: true
+                                        - name: os
+                                          type:
+                                            type: enum
+                                            name: MachineSpecOs
+                                            doc: 'The system in a virtual machine. OTHER: any system. LINUX: the same hardware
+                                              as other. WINDOWS: Hyper-V enlightenments, and a clock that catches up.'
+                                            symbols:
+                                              - OTHER
+                                              - LINUX
+                                              - WINDOWS
+                                          doc: The system in it. For Windows, clock is localtime and freeze is false unless
+                                            the file says otherwise.
+                                          default: OTHER
+                                        - name: tpm
+                                          type: boolean
+                                          doc: Whether it has a TPM 2.0. That needs the package swtpm. Its state is in the
+                                            folder tpm of the volume.
+                                          default: false
+                                        - name: secureBoot
+                                          type: boolean
+                                          doc: Whether its firmware boots only what Microsoft's keys or the distribution's
+                                            have signed. That needs uefi and a q35 type.
+                                          default: false
+                                        - name: uuid
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Its SMBIOS uuid, such as 3f2a9c1e-7b4d-4e0a-9c55-0d1e2f3a4b5c. With one it
+                                            also has a generation id. A new guest that names none is given one. Null: it has
+                                            neither.'
+                                          default: null
+                                        - name: serial
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                          default: null
                                   doc: 'The virtual machine that it is. Null: it is a command.'
                                   default: null
                                 - name: backup
@@ -7201,6 +7378,12 @@ components:
                                     doc: The cluster's greatest epoch when this was ordered. The order is void for a volume
                                       that was promoted later.
                             doc: 'The backup that is to replace its volume first. Null: none.'
+                            default: null
+                          - name: generationId
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The generation id that a machine with a uuid is started with. Null: it has none.'
                             default: null
                       - type: record
                         name: StopGuest
@@ -9202,8 +9385,8 @@ components:
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 8
-      x-derived-id: 1672381942
+      x-version: 9
+      x-derived-id: 1678308141
       schema:
         type: record
         name: ClusterStateValue
@@ -11125,8 +11308,9 @@ components:
                                   type:
                                     - 'null'
                                     - string
-                                  doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows. Null: the
-                                    newest that the node which starts it knows.'
+                                  doc: 'Versioned type of the machine, for example pc-q35-7.2. A new guest that names none
+                                    is given the newest that all its nodes know. Null: the newest that the node which starts
+                                    it knows.'
                                   default: null
                                 - name: firmware
                                   type:
@@ -11137,7 +11321,7 @@ components:
                                     symbols:
                                       - BIOS
                                       - UEFI
-                                  doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
+                                  doc: What boots it. UEFI needs the package ovmf.
                                 - name: disks
                                   type:
                                     type: array
@@ -11181,6 +11365,18 @@ components:
                                             on directories, the next snapshot then reads the whole disk. A smaller one is
                                             refused. Null: the file has to be there.'
                                           default: null
+                                        - name: serial
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Serial number, 1 to 20 ASCII characters. Null: QEMU''s own, or none on virtio.'
+                                          default: null
+                                        - name: wwn
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'World wide name on scsi or sata, such as 0x5000c500a1b2c3d4. Null: none.'
+                                          default: null
                                   doc: 1 to 32 disks, in the order in which they are tried at boot.
                                 - name: network
                                   type:
@@ -11222,6 +11418,13 @@ components:
                                               - E1000E
                                               - E1000
                                           doc: How the machine sees it.
+                                        - name: vlan
+                                          type:
+                                            - 'null'
+                                            - int
+                                          doc: 'VLAN on its bridge, 1 to 4094. The machine sees untagged frames of that VLAN
+                                            alone. The bridge must filter VLANs. Null: the bridge''s default.'
+                                          default: null
                                   doc: At most 8 network cards.
                                 - name: agent
                                   type: boolean
@@ -11252,6 +11455,42 @@ components:
                                     exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
                                     as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
                                   default: true
+                                - name: os
+                                  type:
+                                    type: enum
+                                    name: MachineSpecOs
+                                    doc: 'The system in a virtual machine. OTHER: any system. LINUX: the same hardware as
+                                      other. WINDOWS: Hyper-V enlightenments, and a clock that catches up.'
+                                    symbols:
+                                      - OTHER
+                                      - LINUX
+                                      - WINDOWS
+                                  doc: The system in it. For Windows, clock is localtime and freeze is false unless the file
+                                    says otherwise.
+                                  default: OTHER
+                                - name: tpm
+                                  type: boolean
+                                  doc: Whether it has a TPM 2.0. That needs the package swtpm. Its state is in the folder
+                                    tpm of the volume.
+                                  default: false
+                                - name: secureBoot
+                                  type: boolean
+                                  doc: Whether its firmware boots only what Microsoft's keys or the distribution's have signed.
+                                    That needs uefi and a q35 type.
+                                  default: false
+                                - name: uuid
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Its SMBIOS uuid, such as 3f2a9c1e-7b4d-4e0a-9c55-0d1e2f3a4b5c. With one it also has
+                                    a generation id. A new guest that names none is given one. Null: it has neither.'
+                                  default: null
+                                - name: serial
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                  default: null
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -12356,12 +12595,19 @@ components:
                               promoted later.
                     doc: 'The backup that is to replace its volume, until a start is confirmed. Null: none.'
                     default: null
+                  - name: generationId
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Of a machine with a uuid. It changes whenever the machine may have gone back in time. Null: it has
+                      none.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 8
-      x-derived-id: 1795077107
+      x-version: 9
+      x-derived-id: 2049834232
       schema:
         type: record
         name: AuditJournalValue
@@ -13729,8 +13975,9 @@ components:
                                                 type:
                                                   - 'null'
                                                   - string
-                                                doc: 'Versioned type of the machine, for example pc-q35-7.2; pin it for Windows.
-                                                  Null: the newest that the node which starts it knows.'
+                                                doc: 'Versioned type of the machine, for example pc-q35-7.2. A new guest that
+                                                  names none is given the newest that all its nodes know. Null: the newest
+                                                  that the node which starts it knows.'
                                                 default: null
                                               - name: firmware
                                                 type:
@@ -13741,7 +13988,7 @@ components:
                                                   symbols:
                                                     - BIOS
                                                     - UEFI
-                                                doc: What boots it. UEFI needs the package ovmf, and Secure Boot is off.
+                                                doc: What boots it. UEFI needs the package ovmf.
                                               - name: disks
                                                 type:
                                                   type: array
@@ -13786,6 +14033,20 @@ components:
                                                           runs, or else at its next start; on directories, the next snapshot
                                                           then reads the whole disk. A smaller one is refused. Null: the file
                                                           has to be there.'
+                                                        default: null
+                                                      - name: serial
+                                                        type:
+                                                          - 'null'
+                                                          - string
+                                                        doc: 'Serial number, 1 to 20 ASCII characters. Null: QEMU''s own,
+                                                          or none on virtio.'
+                                                        default: null
+                                                      - name: wwn
+                                                        type:
+                                                          - 'null'
+                                                          - string
+                                                        doc: 'World wide name on scsi or sata, such as 0x5000c500a1b2c3d4.
+                                                          Null: none.'
                                                         default: null
                                                 doc: 1 to 32 disks, in the order in which they are tried at boot.
                                               - name: network
@@ -13832,6 +14093,14 @@ components:
                                                             - E1000E
                                                             - E1000
                                                         doc: How the machine sees it.
+                                                      - name: vlan
+                                                        type:
+                                                          - 'null'
+                                                          - int
+                                                        doc: 'VLAN on its bridge, 1 to 4094. The machine sees untagged frames
+                                                          of that VLAN alone. The bridge must filter VLANs. Null: the bridge''s
+                                                          default.'
+                                                        default: null
                                                 doc: At most 8 network cards.
                                               - name: agent
                                                 type: boolean
@@ -13863,6 +14132,44 @@ components:
                                                   A failed thaw is repeated as soon as the agent answers. Without the freeze,
                                                   the agent still serves probes and moves.
                                                 default: true
+                                              - name: os
+                                                type:
+                                                  type: enum
+                                                  name: MachineSpecOs
+                                                  doc: 'The system in a virtual machine. OTHER: any system. LINUX: the same
+                                                    hardware as other. WINDOWS: Hyper-V enlightenments, and a clock that catches
+                                                    up.'
+                                                  symbols:
+                                                    - OTHER
+                                                    - LINUX
+                                                    - WINDOWS
+                                                doc: The system in it. For Windows, clock is localtime and freeze is false
+                                                  unless the file says otherwise.
+                                                default: OTHER
+                                              - name: tpm
+                                                type: boolean
+                                                doc: Whether it has a TPM 2.0. That needs the package swtpm. Its state is
+                                                  in the folder tpm of the volume.
+                                                default: false
+                                              - name: secureBoot
+                                                type: boolean
+                                                doc: Whether its firmware boots only what Microsoft's keys or the distribution's
+                                                  have signed. That needs uefi and a q35 type.
+                                                default: false
+                                              - name: uuid
+                                                type:
+                                                  - 'null'
+                                                  - string
+                                                doc: 'Its SMBIOS uuid, such as 3f2a9c1e-7b4d-4e0a-9c55-0d1e2f3a4b5c. With
+                                                  one it also has a generation id. A new guest that names none is given one.
+                                                  Null: it has neither.'
+                                                default: null
+                                              - name: serial
+                                                type:
+                                                  - 'null'
+                                                  - string
+                                                doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                                default: null
                                         doc: 'The virtual machine that it is. Null: it is a command.'
                                         default: null
                                       - name: backup
@@ -13944,6 +14251,12 @@ components:
                                           doc: The cluster's greatest epoch when this was ordered. The order is void for a
                                             volume that was promoted later.
                                   doc: 'The backup that is to replace its volume first. Null: none.'
+                                  default: null
+                                - name: generationId
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The generation id that a machine with a uuid is started with. Null: it has none.'
                                   default: null
                             - type: record
                               name: StopGuest

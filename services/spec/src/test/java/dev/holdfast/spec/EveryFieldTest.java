@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.builder.RecordBuilder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -58,6 +59,12 @@ class EveryFieldTest {
                     MACHINE.formatted("forward: {80: 80}", "http"))
             .map(text -> ((GuestSpecReading.Accepted) GuestSpecFile.parse("sample", text)).spec())
             .toList();
+    private static final GuestSpec WINDOWS = ((GuestSpecReading.Accepted) GuestSpecFile.parse("sample", """
+            name: vm
+            port: 80
+            machine: {os: Windows, memory: 1GiB, firmware: UEFI, disks: [{file: a.raw, bus: scsi}]}
+            probe: {kind: TCP}
+            """)).spec();
     private static final List<Object> VALUES = List.of(
             "x",
             "/x",
@@ -90,7 +97,7 @@ class EveryFieldTest {
     @MethodSource("keys")
     void anotherValueComesBackFromYamlAndFromAvro(GuestKey key) {
         List<GuestSpec> changed = new ArrayList<>();
-        for (GuestSpec guest : GUESTS) {
+        for (GuestSpec guest : Stream.concat(GUESTS.stream(), Stream.of(WINDOWS)).toList()) {
             valuesFor(key.field())
                     .map(value -> (GuestSpec) withValue(guest, key.field(), value))
                     .filter(spec -> spec != null && !spec.equals(guest) && !isRefusedInAFile(spec, key))
@@ -108,6 +115,12 @@ class EveryFieldTest {
                 assertThat(reread(spec)).isEqualTo(new GuestSpecReading.Accepted(spec));
             }
         });
+    }
+
+    @Test
+    void windowsHasLocalTimeAndNoFreezeUnlessItsFileSaysOtherwise() {
+        assertThat(WINDOWS.machine().clock()).isEqualTo(MachineSpec.HardwareClock.LOCALTIME);
+        assertThat(WINDOWS.machine().freeze()).isFalse();
     }
 
     @Test

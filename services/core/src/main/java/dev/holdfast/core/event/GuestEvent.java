@@ -302,16 +302,17 @@ public sealed interface GuestEvent extends Event
      *
      * @param newVolume true only for a guest that has never started: an empty volume is made
      * @param replacement of its volume, to be carried out first; null for none
+     * @param generationId of a machine with a uuid; null for none
      */
     record StartGuest(
             String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec,
-            VolumeReplacement replacement)
+            VolumeReplacement replacement, String generationId)
             implements GuestCommand {
 
         /** A start that replaces no volume. */
         public StartGuest(
                 String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec) {
-            this(guest, epoch, node, incarnation, newVolume, spec, null);
+            this(guest, epoch, node, incarnation, newVolume, spec, null, null);
         }
 
         @Override

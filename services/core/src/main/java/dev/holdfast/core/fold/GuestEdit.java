@@ -47,6 +47,7 @@ public final class GuestEdit {
     Supervision supervision;
     Map<String, Long> disks;
     VolumeReplacement replacement;
+    String generationId;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -73,12 +74,14 @@ public final class GuestEdit {
         supervision = from.supervised();
         disks = from.disks();
         replacement = from.replacement();
+        generationId = from.generationId();
     }
 
     public GuestState done() {
         return new GuestState(
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement);
+                replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement,
+                generationId);
     }
 }

@@ -47,6 +47,7 @@ final class GuestFold {
         }
         GuestEdit edit = guest.edit();
         SupervisionFold.apply(state, edit, event);
+        GenerationFold.apply(state, edit, event);
         ClusterState next = change(state, edit, event);
         return next.withGuest(edit.done());
     }
@@ -61,6 +62,7 @@ final class GuestFold {
         edit.backups = BackupFold.declared(edit.backups, edit.spec.backup(), event.spec().backup(), state.clock().now());
         SupervisionFold.apply(state, edit, event);
         edit.spec = event.spec();
+        GenerationFold.declared(state, edit);
         if (edit.requested != event.spec().requestedState()) {
             request(edit, event.spec().requestedState());
         }

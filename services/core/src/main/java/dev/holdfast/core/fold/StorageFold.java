@@ -47,8 +47,10 @@ public final class StorageFold {
         return switch (event) {
             case StorageEvent.GuestRenamed renamed -> rename(next, renamed);
             case StorageEvent.ReplacementOrdered ordered ->
-                next.withGuest(
-                        next.guests().get(ordered.guest()).edited(edit -> edit.replacement = ordered.replacement()));
+                next.withGuest(next.guests().get(ordered.guest()).edited(edit -> {
+                    edit.replacement = ordered.replacement();
+                    GenerationFold.renew(next, edit);
+                }));
             case GuestEvent.DeleteVolume order -> next.withEpoch(order.epoch());
             default -> next;
         };

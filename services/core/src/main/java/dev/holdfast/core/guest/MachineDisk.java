@@ -11,8 +11,11 @@ import dev.holdfast.core.builder.RecordBuilder;
  * @param bus       how the machine sees it
  * @param kind      whether it is written to
  * @param sizeBytes an empty disk of this size is made if there is none; {@code null}: it has to be there
+ * @param serial    its serial number; {@code null}: QEMU's own
+ * @param wwn       its world wide name; {@code null} for none
  */
-public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes) implements Buildable<MachineDisk> {
+public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes, String serial, String wwn)
+        implements Buildable<MachineDisk> {
 
     /** Windows has no drivers for virtio and scsi until they are installed in it. */
     public enum Bus { VIRTIO, SCSI, SATA }
@@ -22,6 +25,8 @@ public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes) imple
 
     public MachineDisk {
         Checks checks = new Checks().text("file", file, 255).given("bus", bus).given("kind", kind);
+        wwn = IdentityRules.lowerCase(wwn);
+        IdentityRules.disk(checks, serial, wwn, bus);
         boolean inside = file != null && !file.isBlank() && !file.startsWith("/") && !file.contains("..");
         boolean anywhere = kind == Kind.CDROM && file != null && file.startsWith("/");
         checks.that(inside || anywhere, "file", file,

@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  * @param forward port at the guest's address, as text, to the port inside; empty if it is on a bridge
  * @param mac     its hardware address, the same on every node; {@code null}: one that follows from the guest's name
  * @param model   how the machine sees it
+ * @param vlan    on its bridge; {@code null}: the bridge's default
  */
-public record MachineNetwork(String bridge, Map<String, Integer> forward, String mac, Model model)
+public record MachineNetwork(String bridge, Map<String, Integer> forward, String mac, Model model, Integer vlan)
         implements Buildable<MachineNetwork> {
 
     /** Windows has no driver for virtio until it is installed in it. */
@@ -28,6 +29,7 @@ public record MachineNetwork(String bridge, Map<String, Integer> forward, String
 
     public MachineNetwork {
         forward = forward == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(forward));
+        mac = IdentityRules.lowerCase(mac);
         Checks checks = new Checks()
                 .that(bridge != null ^ !forward.isEmpty(), "bridge", bridge,
                         "must be given, for example br0, or else forward, for example {8080: 80}, and not both")
@@ -36,7 +38,9 @@ public record MachineNetwork(String bridge, Map<String, Integer> forward, String
                 .that(forward.size() <= 64, "forward", forward.size() + " ports", "must have at most 64 ports")
                 .that(mac == null || MAC.matcher(mac).matches(), "mac", mac,
                         "must be the hardware address of one card, for example 52:54:00:3a:91:07")
-                .given("model", model);
+                .given("model", model)
+                .that(vlan == null || vlan >= 1 && vlan <= 4094, "vlan", "" + vlan, "must be 1 to 4094")
+                .that(vlan == null || bridge != null, "vlan", "" + vlan, "needs a bridge, for example 'bridge: br0'");
         forward.forEach((outside, inside) -> checks
                 .that(PORT.matcher(outside).matches() && Integer.parseInt(outside) <= 65_535, "forward", outside,
                         "must be a port, 1 to 65535")

@@ -19,10 +19,16 @@ import java.util.List;
  * @param clock        what its hardware clock shows
  * @param accelerator  who executes its instructions
  * @param freeze       whether its agent, if it has one, freezes its file systems for a snapshot
+ * @param os           the system in it
+ * @param tpm          whether it has a TPM 2.0
+ * @param secureBoot   whether its firmware boots only what is signed
+ * @param uuid         of its SMBIOS; {@code null}: it has none, and no generation id
+ * @param serial       of its SMBIOS; {@code null} for none
  */
 public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, Firmware firmware, List<MachineDisk> disks,
                           List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator,
-                          boolean freeze) implements Buildable<MachineSpec> {
+                          boolean freeze, Os os, boolean tpm, boolean secureBoot, String uuid, String serial)
+        implements Buildable<MachineSpec> {
 
     /** What boots a machine. */
     public enum Firmware { BIOS, UEFI }
@@ -33,14 +39,22 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
     /** Hardware virtualization, or emulation, which is some ten times slower and runs everywhere. */
     public enum Accelerator { KVM, EMULATED }
 
+    /** The system in a machine. Only Windows needs anything special. */
+    public enum Os { OTHER, LINUX, WINDOWS }
+
     public MachineSpec {
+        uuid = IdentityRules.lowerCase(uuid);
         disks = disks == null ? List.of() : List.copyOf(disks);
         network = network == null ? List.of() : List.copyOf(network);
         Checks checks = new Checks()
                 .that(memoryBytes >= 64L << 20 && memoryBytes <= 16L << 40, "memory", ByteSizeText.of(memoryBytes),
                         "must be 64MiB to 16TiB")
                 .between("cpus", cpus, 1, 288)
-                .given("firmware", firmware).given("clock", clock).given("accelerator", accelerator);
+                .given("firmware", firmware).given("clock", clock).given("accelerator", accelerator).given("os", os)
+                .that(!secureBoot || firmware == Firmware.UEFI, "secureBoot", "true", "needs 'firmware: uefi'")
+                .that(!secureBoot || type == null || !type.contains("i440fx"), "secureBoot", "true",
+                        "needs a q35 type, for example pc-q35-7.2");
+        IdentityRules.machine(checks, uuid, serial);
         MachineRules.parts(checks, cpu, type, disks, network);
         checks.refuseIfAny();
     }
@@ -52,6 +66,7 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
                 .set(MachineSpec::firmware, Firmware.BIOS)
                 .set(MachineSpec::clock, HardwareClock.UTC)
                 .set(MachineSpec::accelerator, Accelerator.KVM)
-                .set(MachineSpec::freeze, true);
+                .set(MachineSpec::freeze, true)
+                .set(MachineSpec::os, Os.OTHER);
     }
 }

@@ -38,6 +38,7 @@ import java.util.function.Consumer;
  * @param supervision null if there is none of it
  * @param disks bytes of each disk of its machine, by file, as the node that ran it said last (soft state)
  * @param replacement of its volume by a backup, from the order until a start is confirmed; null for none
+ * @param generationId of a machine with a uuid: it changes whenever that may have gone back in time; null for none
  */
 public record GuestState(
         String name,
@@ -63,7 +64,8 @@ public record GuestState(
         Backups backups,
         Supervision supervision,
         Map<String, Long> disks,
-        VolumeReplacement replacement) {
+        VolumeReplacement replacement,
+        String generationId) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -92,7 +94,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of(), null);
+                replication, backups, supervision, Map.of(), null, null);
     }
 
     /** One without backups. */

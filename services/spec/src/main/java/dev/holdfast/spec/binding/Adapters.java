@@ -92,6 +92,10 @@ final class Adapters {
                         values,
                         "cpu",
                         "max");
+                boolean isWindows = values.get("os") == MachineSpec.Os.WINDOWS;
+                setIf(isWindows && section.lacks("clock"), values, "clock", MachineSpec.HardwareClock.LOCALTIME);
+                // Windows records each freeze as a full backup.
+                setIf(isWindows && section.lacks("freeze"), values, "freeze", false);
             }
             // A drive for discs is seen by every installer on SATA alone.
             case "MachineDisk" ->
@@ -117,6 +121,9 @@ final class Adapters {
     static void completeWritten(Record record, Map<String, Object> written) {
         if (record instanceof GuestSpec spec && spec.network() != null) {
             written.put("address", spec.address() + "/" + spec.network().prefix());
+        }
+        if (record instanceof MachineSpec machine && machine.os() == MachineSpec.Os.WINDOWS) {
+            written.put("freeze", machine.freeze());
         }
     }
 

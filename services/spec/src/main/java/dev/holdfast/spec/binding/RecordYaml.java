@@ -82,8 +82,8 @@ public final class RecordYaml {
         String kind = section.text(KIND, null);
         List<Class<? extends Record>> records = kindsOf(sealed);
         List<String> kinds = records.stream().map(RecordYaml::kindOf).toList();
-        if (kind != null && kinds.contains(kind)) {
-            return read(records.get(kinds.indexOf(kind)), section);
+        if (kind != null && kinds.contains(YamlSection.word(kind))) {
+            return read(records.get(kinds.indexOf(YamlSection.word(kind))), section);
         }
         // Without a kind nobody can say which fields are too many.
         section.refuse(

@@ -135,7 +135,7 @@ public final class YamlSection {
     }
 
     public boolean flag(String field, boolean otherwise) {
-        return parsed(field, text -> Optional.ofNullable(FLAGS.get(text)), "must be true or false").orElse(otherwise);
+        return parsed(field, text -> Optional.ofNullable(FLAGS.get(word(text))), "must be true or false").orElse(otherwise);
     }
 
     public Duration duration(String field, Duration otherwise) {
@@ -147,12 +147,12 @@ public final class YamlSection {
         return parsed(field, ByteSizeText::parse, ByteSizeText.FORM).orElse(null);
     }
 
-    /** One of an enum's names in lower case. */
+    /** One of an enum's names, in any letter case. */
     public <E extends Enum<E>> E choice(String field, Class<E> kind, E otherwise) {
         Map<String, E> byWord = new LinkedHashMap<>();
         Stream.of(kind.getEnumConstants()).forEach(constant -> byWord.put(word(constant.name()), constant));
         String rule = "must be " + String.join(" or ", byWord.keySet());
-        return parsed(field, text -> Optional.ofNullable(byWord.get(text)), rule).orElse(otherwise);
+        return parsed(field, text -> Optional.ofNullable(byWord.get(word(text))), rule).orElse(otherwise);
     }
 
     /** Empty if the field is missing, or is refused by that rule because the parser finds no value. */

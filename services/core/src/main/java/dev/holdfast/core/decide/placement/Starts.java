@@ -97,7 +97,7 @@ public final class Starts {
     static void order(Turn turn, GuestState guest, Runner runner, boolean newVolume) {
         turn.decide(Rule.R8_POSSIBLE_RUNNERS, new GuestEvent.StartGuest(
                 guest.name(), runner.epoch(), runner.node(), runner.incarnation(), newVolume, guest.spec(),
-                guest.replacement()));
+                guest.replacement(), guest.generationId()));
         if (guest.replication().isPaused()) {
             ReplicationCommands.hold(turn, guest, runner, true);
         }
