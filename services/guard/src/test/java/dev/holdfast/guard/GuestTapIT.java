@@ -109,7 +109,7 @@ class GuestTapIT {
     }
 
     private Tap tap(String bridge) {
-        return new Tap(Tap.name(machine.id(), "shop", 0), bridge, USER);
+        return new Tap(Tap.name(machine.id(), "shop", 0), bridge, USER, Tap.NO_VLAN);
     }
 
     private StartOrder order(Incarnation incarnation, String bridge) {

@@ -81,7 +81,8 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         Placeholders values = node.placeholders().apply(order);
         Path live = node.volumes().live(spec.storageName());
         MachineSockets sockets = MachineSockets.of(node.run(), spec.name());
-        MachineProgram machine = MachineProgram.of(spec, live, values.address(), sockets, node.machineId(), lookups);
+        MachineProgram machine =
+                MachineProgram.of(spec, live, values.address(), sockets, node.machineId(), lookups, order.generationId());
         if (machine.account() != null) {
             letIn(machine.account(), live, order.newVolume());
             letIn(machine.account(), sockets.folder(), true);

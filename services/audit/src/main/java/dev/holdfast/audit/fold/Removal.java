@@ -6,6 +6,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.GuestRemoved;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.fold.Fold;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
@@ -21,8 +22,9 @@ public final class Removal {
      * @param isKnown false if the command is not in the journal, so that data may be left anywhere
      * @param left empty also if the command was refused, if the guest never ran, or if it is not forgotten yet
      * @param storedAs the storage name of the guest that was forgotten, or whose data was to be deleted; null for neither
+     * @param spec of the guest that was forgotten; null for none
      */
-    public record Found(boolean isKnown, Optional<EarlierData> left, String storedAs) {}
+    public record Found(boolean isKnown, Optional<EarlierData> left, String storedAs, GuestSpec spec) {}
 
     private Removal() {}
 
@@ -41,15 +43,16 @@ public final class Removal {
             for (JournalDecision decided : turn.decisions()) {
                 Event event = decided.decision().event();
                 if (event instanceof CommandAnswered answer && answer.commandId().equals(command) && !answer.accepted()) {
-                    return new Found(true, Optional.empty(), null);
+                    return new Found(true, Optional.empty(), null, null);
                 }
                 if (event instanceof CommandAnswered answer && answer.commandId().equals(command) && isDeletion(turn)) {
-                    return new Found(true, Optional.empty(), turn.before().storage().names().storageName(guest));
+                    return new Found(true, Optional.empty(), turn.before().storage().names().storageName(guest), null);
                 }
                 if (event instanceof GuestRemoved removed && removed.guest().equals(guest) && asked) {
                     Optional<GuestState> last = Optional.ofNullable(state.guests().get(guest));
                     return new Found(
-                            true, last.flatMap(GuestState::data), last.map(known -> known.spec().storageName()).orElse(null));
+                            true, last.flatMap(GuestState::data), last.map(known -> known.spec().storageName()).orElse(null),
+                            last.map(GuestState::spec).orElse(null));
                 }
                 // Its end may be decided in the same turn as its removal.
                 if (event instanceof GuestEvent own && own.guest().equals(guest)) {
@@ -57,7 +60,7 @@ public final class Removal {
                 }
             }
         }
-        return new Found(asked, Optional.empty(), null);
+        return new Found(asked, Optional.empty(), null, null);
     }
 
     private static boolean isDeletion(Past.Turn turn) {

@@ -1,5 +1,6 @@
 package dev.holdfast.guard.protocol;
 
+import dev.holdfast.host.network.Tap;
 import java.nio.file.Path;
 
 /** Requests as bytes. A tag is never used again for something else. */
@@ -52,7 +53,8 @@ final class RequestCodec {
             case 7 -> new Request.Disarm(in.incarnation());
             case 8 -> new Request.Start(readOrder(in));
             case 22 -> new Request.Start(readOrder(in).as(in.accountOrNull(), in.limitsOrNull()));
-            case 23 -> new Request.Start(readOrder(in).as(in.accountOrNull(), in.limitsOrNull()).with(in.taps()));
+            case 23, 27 ->
+                new Request.Start(readOrder(in).as(in.accountOrNull(), in.limitsOrNull()).with(in.taps(tag == 27)));
             case 9 -> new Request.Stop(in.text(), in.longNumber(), in.duration());
             case 10 -> new Request.ListGuests();
             case 11 -> new Request.Freeze(in.text(), in.duration());
@@ -76,7 +78,10 @@ final class RequestCodec {
     /** A guard of an older release knows the first form only, and must not start as root what is to run as another. */
     private static void writeStart(StartOrder order, WireOut out) {
         if (!order.taps().isEmpty()) {
-            writeOrder(order, out.tag(23)).accountOrNull(order.account()).limitsOrNull(order.limits()).taps(order.taps());
+            // Nor must it put a card of a VLAN on the whole bridge.
+            boolean withVlans = order.taps().stream().anyMatch(tap -> tap.vlan() != Tap.NO_VLAN);
+            writeOrder(order, out.tag(withVlans ? 27 : 23)).accountOrNull(order.account()).limitsOrNull(order.limits())
+                    .taps(order.taps(), withVlans);
         } else if (order.account() == null && order.limits() == null) {
             writeOrder(order, out.tag(8));
         } else {

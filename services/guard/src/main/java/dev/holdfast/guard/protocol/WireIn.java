@@ -137,8 +137,8 @@ final class WireIn {
                 .build() : null;
     }
 
-    List<Tap> taps() {
-        return list(() -> new Tap(text(), text(), longNumber()));
+    List<Tap> taps(boolean withVlans) {
+        return list(() -> new Tap(text(), text(), longNumber(), withVlans ? number() : Tap.NO_VLAN));
     }
 
     NodeRoles rolesOrNull() {

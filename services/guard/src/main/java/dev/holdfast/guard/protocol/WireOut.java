@@ -131,10 +131,13 @@ final class WireOut {
                 : flag(true).text(value.interfaceName()).text(value.address()).number(value.prefix());
     }
 
-    WireOut taps(List<Tap> values) {
+    WireOut taps(List<Tap> values, boolean withVlans) {
         number(values.size());
         for (Tap value : values) {
             text(value.name()).text(value.bridge()).number(value.user());
+            if (withVlans) {
+                number(value.vlan());
+            }
         }
         return this;
     }

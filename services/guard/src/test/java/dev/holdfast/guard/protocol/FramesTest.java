@@ -12,6 +12,7 @@ import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.network.GuestAddress;
+import dev.holdfast.host.network.Tap;
 import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.nio.ByteBuffer;
@@ -51,6 +52,8 @@ class FramesTest {
                         .set(ResourceLimits::memoryBytes, 1L << 40)
                         .build())),
                 new Request.Start(ORDER.as(null, ResourceLimits.builder().set(ResourceLimits::milliCpus, 500).build())),
+                new Request.Start(ORDER.with(List.of(new Tap("tap0", "br0", 7, Tap.NO_VLAN)))),
+                new Request.Start(ORDER.with(List.of(new Tap("tap0", "br0", 7, Tap.NO_VLAN), new Tap("tap1", "br0", 7, 4094)))),
                 new Request.Stop("db", 9, SECOND),
                 new Request.ListGuests(),
                 new Request.Freeze("db", SECOND),

@@ -48,8 +48,13 @@ public final class BridgedTaps {
             byte[] hardware = made.hardware().clone();
             hardware[0] = HIGHEST;
             Interfaces.ask(new RouteMessage(
-                    RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, FLAG_UP),
+                    RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, 0),
                     Map.of(HARDWARE, hardware, MASTER, bytes(bridge.index()))));
+            // While it is down: no frame crosses into another VLAN.
+            if (tap.vlan() != Tap.NO_VLAN) {
+                BridgeVlans.confine(made, tap.vlan());
+            }
+            Interfaces.ask(new RouteMessage(RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, FLAG_UP), Map.of()));
         } catch (IOException cannot) {
             remove(tap.name());
             throw new IOException("bridge: " + tap.bridge() + " does not accept a new interface: " + cannot.getMessage(), cannot);

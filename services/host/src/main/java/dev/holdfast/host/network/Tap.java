@@ -11,8 +11,12 @@ import java.util.zip.CRC32;
  * @param name   of the interface, {@link #name}
  * @param bridge existing bridge of the machine that runs it
  * @param user   number of the user that may open it
+ * @param vlan   the only VLAN of the bridge that it is in, untagged; or {@link #NO_VLAN}
  */
-public record Tap(String name, String bridge, long user) {
+public record Tap(String name, String bridge, long user, int vlan) {
+
+    /** It is in the bridge's default VLAN, if that has any. */
+    public static final int NO_VLAN = 0;
 
     /** What Linux takes: IFNAMSIZ with its closing zero. */
     private static final Pattern INTERFACE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,14}");

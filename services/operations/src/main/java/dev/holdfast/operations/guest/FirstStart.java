@@ -86,7 +86,10 @@ public final class FirstStart {
         ClusterState state = states().stateOrEmpty();
         requireFound(state, wanted.name(), wanted.storageName());
         Map<String, GuestState> guests = state.guests();
-        GuestSpec addressed = new GuestAddresses(context.config().reach(), guests.values()).addressed(wanted);
+        GuestState known = guests.get(wanted.name());
+        GuestSpec addressed = FixedHardware.of(
+                context, new GuestAddresses(context.config().reach(), guests.values()).addressed(wanted),
+                known == null ? null : known.spec(), state);
         declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
         if (wanted.requestedState() != RequestedState.STARTED) {
             return "%s is added, but its file says not to start it. After it has run on %s, allow other nodes with: %s"

@@ -49,7 +49,7 @@ public record GuestDeclaration(OperationContext context) {
         warnOfNetwork(addressed, state);
         return known == null
                 ? new Result(addNew(addressed, state, fresh), List.of())
-                : new SpecChange(context, known, addressed).declare();
+                : new SpecChange(context, known, FixedHardware.of(context, addressed, known.spec(), state)).declare();
     }
 
     /** @param assignments each as {@code probe.timeout=2s}; an empty value restores the default */
@@ -70,12 +70,14 @@ public record GuestDeclaration(OperationContext context) {
         }
         boolean isOther =
                 spec.storedAs() != null && !StorageNames.of(state, spec.name()).equals(Optional.of(spec.storedAs()));
-        Optional<EarlierData> left = fresh || isImported || isOther
+        Optional<LeftData.Left> earlier = fresh || isImported || isOther
                 ? Optional.empty()
                 : LeftData.of(spec.name(), state, context.access(), context::journal);
+        Optional<EarlierData> left = earlier.map(LeftData.Left::data);
+        GuestSpec fixed = FixedHardware.of(context, spec, earlier.map(LeftData.Left::spec).orElse(null), state);
         String first = spec.nodes().allowed().stream().findFirst().orElse(null);
         sayLimits(spec, left.map(EarlierData::node).orElse(first), fresh);
-        Operator.Answer answer = FailoverWarning.declare(context, spec, left.orElse(null));
+        Operator.Answer answer = FailoverWarning.declare(context, fixed, left.orElse(null));
         if (left.isEmpty() || !answer.accepted()) {
             return answer;
         }

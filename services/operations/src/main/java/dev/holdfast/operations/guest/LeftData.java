@@ -3,6 +3,7 @@ package dev.holdfast.operations.guest;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.fold.Removal;
 import dev.holdfast.core.decide.StorageNames;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
@@ -28,6 +29,9 @@ public final class LeftData {
     /** When somebody asked for a removal. */
     record Asked(String command, Instant at, boolean deletes) {}
 
+    /** The data of a removed guest, and the specification that it last had. */
+    public record Left(EarlierData data, GuestSpec spec) {}
+
     private LeftData() {}
 
     /**
@@ -37,7 +41,7 @@ public final class LeftData {
      * @return empty if there was none that ran, or its data was deleted or has gone on under another name
      * @throws Failure if the journal cannot be read, or does not reach back to the removal
      */
-    public static Optional<EarlierData> of(String guest, ClusterState state, ClusterAccess access, Supplier<JournalSource> journal) {
+    public static Optional<Left> of(String guest, ClusterState state, ClusterAccess access, Supplier<JournalSource> journal) {
         Optional<String> storageName = StorageNames.of(state, guest);
         List<Asked> removals = storageName.isEmpty() ? List.of() : removals(guest, access);
         if (removals.isEmpty()) {
@@ -51,12 +55,12 @@ public final class LeftData {
     }
 
     /** @param journal from a time on, or from as early as it is kept */
-    static Optional<EarlierData> of(String guest, String storageName, List<Asked> removals, Function<Instant, Past> journal) {
+    static Optional<Left> of(String guest, String storageName, List<Asked> removals, Function<Instant, Past> journal) {
         boolean allKnown = true;
         for (Asked asked : removals.reversed()) {
             Removal.Found found = Removal.find(journal.apply(asked.at()), asked.command(), guest);
             if (storageName.equals(found.storedAs()) && (asked.deletes() || found.left().isPresent())) {
-                return found.left();
+                return found.left().map(data -> new Left(data, found.spec()));
             }
             allKnown &= found.isKnown();
         }

@@ -184,7 +184,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
         GuestSpecChange declared =
                 new GuestSpecChange(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier);
         try (Timeline events = Timeline.fromNow(access)) {
-            boolean isPlain = isCarried(new GuestSpecChange(id, who, why, declared.at(), spec));
+            boolean isPlain = canDeclare(spec);
             if (isPlain && !isCarried(declared)) {
                 throw Failure.failed("an earlier guest named " + spec.name() + " was removed, and its newest data is on " + earlier.node()
                         + ". The cluster still uses the previous release's schemas, so the new guest cannot take over that "
@@ -202,6 +202,11 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
             Position written = write(record(TopicCatalogue.GUEST_SPECS, spec.name(), declared));
             return await(events, written, event -> toCommand(id, event));
         }
+    }
+
+    /** Whether the schemas in force can say all of it. */
+    public boolean canDeclare(GuestSpec spec) {
+        return isCarried(new GuestSpecChange("", who, why, Instant.EPOCH, spec));
     }
 
     private boolean isCarried(GuestSpecChange declared) {

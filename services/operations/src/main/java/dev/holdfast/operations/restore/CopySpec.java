@@ -12,6 +12,7 @@ import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.FixedHardware;
 import dev.holdfast.operations.guest.GuestAddresses;
 import dev.holdfast.view.Failure;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ final class CopySpec {
                     .set(MachineNetwork::mac, null)
                     .build());
         }
-        return machine.with(MachineSpec::network, cards);
+        return FixedHardware.ofCopy(machine).with(MachineSpec::network, cards);
     }
 
     /** Far from the original's port, which has its neighbours: 5432 becomes 15432. */

@@ -65,6 +65,7 @@ class LeftDataTest {
     }
 
     private static Optional<EarlierData> left(int keptFrom, LeftData.Asked... removals) {
-        return LeftData.of("db", "db", List.of(removals), _ -> new Past(CODECS, JOURNAL.listIterator(keptFrom)));
+        return LeftData.of("db", "db", List.of(removals), _ -> new Past(CODECS, JOURNAL.listIterator(keptFrom)))
+                .map(LeftData.Left::data);
     }
 }

@@ -128,6 +128,9 @@ public final class Disks {
         if (firmware != null) {
             give(firmware.variables(), user, group);
         }
+        if (machine.tpm()) {
+            Tpm.own(volume, user, group);
+        }
     }
 
     static void give(Path path, long user, long group) throws IOException {

@@ -38,7 +38,7 @@ public final class MachineCopy {
         if (machine.accelerator() == MachineSpec.Accelerator.KVM) {
             HardwareVirtualization.check(List.of(), Lookups.fresh());
         }
-        UefiFiles firmware = machine.firmware() == MachineSpec.Firmware.UEFI ? UefiFiles.of(volume) : null;
+        UefiFiles firmware = UefiFiles.of(machine, volume);
         Map<Integer, String> taps = new TreeMap<>();
         for (int card = 0; card < machine.network().size(); card++) {
             if (machine.network().get(card).bridge() != null) {
@@ -48,7 +48,8 @@ public final class MachineCopy {
         Files.createDirectories(sockets.folder());
         String type = qemu.type(machine.type(), Lookups.fresh());
         QemuCommand.Here here = new QemuCommand.Here(qemu.path(), type, volume, address, sockets, firmware, taps);
-        return new QemuCommand(spec.storageName(), machine, here, Discs.missing(machine, volume, List.of()))
-                .arguments();
+        QemuCommand command =
+                new QemuCommand(spec.storageName(), machine, here, Discs.missing(machine, volume, List.of()), null);
+        return Tpm.around(command.arguments(), machine, volume, sockets);
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -46,12 +47,13 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
      */
     public static MachineProgram of(GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId)
             throws IOException {
-        return of(spec, live, address, sockets, machineId, Lookups.fresh());
+        return of(spec, live, address, sockets, machineId, Lookups.fresh(), null);
     }
 
-    /** The same, with what {@link Prerequisites} has looked up. */
+    /** The same, with what {@link Prerequisites} has looked up, and the generation id that the log gives it. */
     public static MachineProgram of(
-            GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId, Lookups lookups) throws IOException {
+            GuestSpec spec, Path live, String address, MachineSockets sockets, String machineId, Lookups lookups,
+            String generationId) throws IOException {
         MachineSpec machine = spec.machine();
         QemuProgram qemu = QemuProgram.require();
         String type = qemu.type(machine.type(), lookups);
@@ -59,18 +61,19 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         Set<String> missingDiscs = Discs.missing(machine, live, Prerequisites.runAs(account));
         Disks disks = new Disks(live);
         disks.prepare(machine);
-        UefiFiles firmware = machine.firmware() == MachineSpec.Firmware.UEFI ? UefiFiles.of(live) : null;
+        UefiFiles firmware = UefiFiles.of(machine, live);
         renew(sockets.folder());
-        if (account != null && NativeCalls.effectiveUser() == 0) {
-            disks.own(machine, firmware, account.user(), account.group());
-        }
         Map<Integer, Tap> taps = taps(spec, machineId, account);
         Map<Integer, String> names = new TreeMap<>();
         taps.forEach((card, tap) -> names.put(card, tap.name()));
         QemuCommand command = new QemuCommand(spec.storageName(), machine, new QemuCommand.Here(
-                qemu.path(), type, live, address, sockets, firmware, names), missingDiscs);
+                qemu.path(), type, live, address, sockets, firmware, names), missingDiscs, generationId);
+        List<String> arguments = Tpm.around(command.arguments(), machine, live, sockets);
+        if (account != null && NativeCalls.effectiveUser() == 0) {
+            disks.own(machine, firmware, account.user(), account.group());
+        }
         return new MachineProgram(
-                command.arguments(), account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);
+                arguments, account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);
     }
 
     private static Likeness likeness(QemuProgram qemu, QemuCommand command) {
@@ -108,7 +111,8 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         for (int i = 0; i < cards.size(); i++) {
             if (cards.get(i).bridge() != null) {
                 long user = account == null ? NativeCalls.effectiveUser() : account.user();
-                taps.put(i, new Tap(Tap.name(machineId, spec.name(), i), cards.get(i).bridge(), user));
+                taps.put(i, new Tap(Tap.name(machineId, spec.name(), i), cards.get(i).bridge(), user,
+                        Objects.requireNonNullElse(cards.get(i).vlan(), Tap.NO_VLAN)));
             }
         }
         return taps;

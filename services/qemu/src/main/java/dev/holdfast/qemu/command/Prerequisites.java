@@ -36,7 +36,10 @@ public final class Prerequisites {
                             + sockets.serial() + "; move the node to a shorter path");
         }
         if (machine.firmware() == MachineSpec.Firmware.UEFI) {
-            UefiFiles.requireInstalled();
+            UefiFiles.requireInstalled(machine);
+        }
+        if (machine.tpm()) {
+            Tpm.require(sockets);
         }
         Discs.requireBootDisc(machine);
     }
@@ -53,12 +56,23 @@ public final class Prerequisites {
                         "bridge: this node has no bridge '%s': create it ('ip link add %<s type bridge', and permanently in "
                                 .formatted(card.bridge()) + "your network's configuration), or leave this node out with 'nodes'");
             }
+            if (card.vlan() != null && !filtersVlans(card.bridge())) {
+                throw new Lack("has a bridge " + card.bridge() + " that does not filter VLANs",
+                        "vlan: bridge '%s' does not filter VLANs, so it would not keep VLAN %d apart: set 'bridge-vlan-aware yes' "
+                                .formatted(card.bridge(), card.vlan()) + "in its configuration, or use a bridge of that VLAN alone");
+            }
             if (card.bridge() != null && !runAs.isEmpty() && !isForEverybody(Path.of("/dev/net/tun"))) {
                 throw new Lack("does not let the machine open /dev/net/tun",
                         "bridge: the account that the machine runs as cannot open /dev/net/tun: chmod 666 /dev/net/tun "
                                 + "(udev does that where it runs)");
             }
         }
+    }
+
+    /** A kernel that cannot filter has no such file. */
+    private static boolean filtersVlans(String bridge) throws IOException {
+        Path filtering = Path.of("/sys/class/net", bridge, "bridge/vlan_filtering");
+        return Files.exists(filtering) && Files.readString(filtering).strip().equals("1");
     }
 
     private static boolean isForEverybody(Path device) throws IOException {

@@ -1,8 +1,5 @@
 package dev.holdfast.qemu.command;
 
-import dev.holdfast.core.guest.MachineDisk;
-import dev.holdfast.core.guest.MachineDisk.Bus;
-import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -24,18 +21,21 @@ import java.util.TreeMap;
  * @param here    what this node gives it
  * @param missingDiscs files of the discs that this node cannot read: their drives stay empty
  * @param mtus    of its bridges on this node, by their names
+ * @param generationId counts only if the machine has a uuid; null for a random one
  */
-record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs, Map<String, Integer> mtus) {
+record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs, Map<String, Integer> mtus,
+                   String generationId) {
 
-    QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs) {
-        this(guest, machine, here, missingDiscs, BridgeMtus.of(machine));
+    QemuCommand(String guest, MachineSpec machine, Here here, Set<String> missingDiscs, String generationId) {
+        this(guest, machine, here, missingDiscs, BridgeMtus.of(machine), generationId);
     }
 
-    /** A controller has as many ports. */
-    private static final int SATA_PORTS = 6;
+    /** Those of QEMU's docs/system/i386/hyperv.rst that every processor with KVM can give. */
+    private static final String ENLIGHTENMENTS = ",hv-relaxed=on,hv-vapic=on,hv-spinlocks=0x1fff,hv-time=on,hv-vpindex=on"
+            + ",hv-runtime=on,hv-synic=on,hv-stimer=on,hv-reset=on,hv-ipi=on";
 
     /** Slots of network cards: Linux names them by these, whatever else is added to the machine. */
-    private static final int FIRST_CARD_SLOT = 0x12;
+    static final int FIRST_CARD_SLOT = 0x12;
 
     /**
      * What differs from node to node.
@@ -54,6 +54,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     List<String> arguments() {
         List<String> all = new ArrayList<>(alike());
         all.addAll(List.of("-qmp", server("unix:", here.sockets().copies())));
+        all.addAll(disks().locking());
         return List.copyOf(all);
     }
 
@@ -64,13 +65,17 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
                 "-name", "guest=%s,process=vm-%<s,debug-threads=on".formatted(guest),
                 "-no-user-config", "-nodefaults",
                 "-sandbox", "on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny",
-                "-machine", here.type() + ",accel=" + (isEmulated() ? "tcg" : "kvm"),
-                "-cpu", machine.cpu(),
+                "-machine", here.type() + ",accel=" + (isEmulated() ? "tcg" : "kvm")
+                        + (machine.secureBoot() ? ",smm=on" : "") + (isWindows() ? ",hpet=off" : ""),
+                "-cpu", cpu(),
                 "-smp", "%d,sockets=1,cores=%<d,threads=1".formatted(machine.cpus()),
                 "-m", (machine.memoryBytes() >> 20) + "M",
-                "-rtc", "base=" + (machine.clock() == MachineSpec.HardwareClock.LOCALTIME ? "localtime" : "utc")));
+                "-rtc", "base=" + (machine.clock() == MachineSpec.HardwareClock.LOCALTIME ? "localtime" : "utc")
+                        + (isWindows() ? ",driftfix=slew" : "")));
         firmware(all);
-        disks(all);
+        identity(all);
+        tpm(all);
+        all.addAll(disks().arguments());
         cards(all);
         // It says when the system inside has crashed.
         all.addAll(List.of("-device", "pvpanic-pci"));
@@ -100,11 +105,43 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         Here anywhere = new Here(
                 Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
                 here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
-        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus).alike()));
+        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike()));
     }
 
     private boolean isEmulated() {
         return machine.accelerator() == MachineSpec.Accelerator.EMULATED;
+    }
+
+    private boolean isWindows() {
+        return machine.os() == MachineSpec.Os.WINDOWS;
+    }
+
+    /** The owner's own features come last, so they win. Only KVM has enlightenments. */
+    private String cpu() {
+        return isWindows() && !isEmulated() ? machine.cpu().replaceFirst("^[^,]+", "$0" + ENLIGHTENMENTS) : machine.cpu();
+    }
+
+    private DiskOptions disks() {
+        return new DiskOptions(machine, here.type(), here.volume(), missingDiscs);
+    }
+
+    private void identity(List<String> all) {
+        if (machine.uuid() != null) {
+            all.addAll(List.of(
+                    "-uuid", machine.uuid(), "-device", "vmgenid,guid=" + (generationId == null ? "auto" : generationId)));
+        }
+        if (machine.serial() != null) {
+            all.addAll(List.of("-smbios", "type=1,serial=" + escaped(machine.serial())));
+        }
+    }
+
+    private void tpm(List<String> all) {
+        if (machine.tpm()) {
+            all.addAll(List.of(
+                    "-chardev", "socket,id=swtpm,path=" + escaped(here.sockets().tpm()),
+                    "-tpmdev", "emulator,id=tpm,chardev=swtpm",
+                    "-device", "tpm-crb,tpmdev=tpm"));
+        }
     }
 
     private void firmware(List<String> all) {
@@ -113,35 +150,9 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
                     "-drive", "if=pflash,unit=0,format=raw,readonly=on,file=" + escaped(here.firmware().code()),
                     "-drive", "if=pflash,unit=1,format=raw,file=" + escaped(here.firmware().variables())));
         }
-    }
-
-    /** QEMU refuses a virtio drive without a medium, and leaving it out would move the other devices. */
-    private static String emptyDrive(int index, Bus bus) {
-        return "if=none,id=disk%d,%s,readonly=on".formatted(index, bus == Bus.VIRTIO ? "driver=null-co,size=0" : "media=cdrom");
-    }
-
-    private void disks(List<String> all) {
-        if (machine.disks().stream().anyMatch(disk -> disk.bus() == Bus.SCSI)) {
-            all.addAll(List.of("-device", "virtio-scsi-pci,id=scsi"));
-        }
-        int sata = 0;
-        for (int i = 0; i < machine.disks().size(); i++) {
-            MachineDisk disk = machine.disks().get(i);
-            boolean disc = disk.kind() == Kind.CDROM;
-            // The format is always said: QEMU would guess it by what the machine itself wrote into the first block.
-            all.addAll(List.of("-drive", disc && missingDiscs.contains(disk.file()) ? emptyDrive(i, disk.bus())
-                    : "if=none,id=disk%d,format=raw,file=%s,%s".formatted(
-                    i, escaped(here.volume().resolve(disk.file())),
-                    disc ? "readonly=on" : "cache=writeback,aio=threads,discard=unmap")));
-            if (disk.bus() == Bus.SATA && sata % SATA_PORTS == 0) {
-                all.addAll(List.of("-device", "ich9-ahci,id=sata" + sata / SATA_PORTS));
-            }
-            String device = switch (disk.bus()) {
-                case VIRTIO -> "virtio-blk-pci";
-                case SCSI -> (disc ? "scsi-cd" : "scsi-hd") + ",bus=scsi.0";
-                case SATA -> (disc ? "ide-cd" : "ide-hd") + ",bus=sata%d.%d".formatted(sata / SATA_PORTS, sata++ % SATA_PORTS);
-            };
-            all.addAll(List.of("-device", "%s,drive=disk%d,bootindex=%d".formatted(device, i, i + 1)));
+        if (machine.secureBoot()) {
+            // Only the firmware may write its variables, or the system could replace the keys.
+            all.addAll(List.of("-global", "driver=cfi.pflash01,property=secure,value=on"));
         }
     }
 
@@ -187,7 +198,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     }
 
     /** A comma ends a value, two are one in it. */
-    private static String escaped(Path path) {
-        return path.toString().replace(",", ",,");
+    static String escaped(Object value) {
+        return value.toString().replace(",", ",,");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.qemu.command;
 
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.host.lookup.Lack;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,32 +19,49 @@ record UefiFiles(Path code, Path variables) {
     /** In a guest's volume. */
     private static final String VARIABLES = "uefi-variables.fd";
 
-    /** Where Debian, Fedora, Arch and openSUSE have OVMF: code, then empty variables. */
+    /** Another file: those of a machine that had no Secure Boot hold no keys, and would leave it off without a word. */
+    private static final String SECURE_VARIABLES = "uefi-secure-variables.fd";
+    /** Where Debian, Proxmox, Fedora, Arch and openSUSE have OVMF: code, then empty variables. */
     private static final List<List<String>> PLACES = List.of(
             List.of("/usr/share/OVMF/OVMF_CODE_4M.fd", "/usr/share/OVMF/OVMF_VARS_4M.fd"),
             List.of("/usr/share/OVMF/OVMF_CODE.fd", "/usr/share/OVMF/OVMF_VARS.fd"),
+            List.of("/usr/share/pve-edk2-firmware/OVMF_CODE_4M.fd", "/usr/share/pve-edk2-firmware/OVMF_VARS_4M.fd"),
             List.of("/usr/share/edk2/ovmf/OVMF_CODE.fd", "/usr/share/edk2/ovmf/OVMF_VARS.fd"),
             List.of("/usr/share/edk2/x64/OVMF_CODE.4m.fd", "/usr/share/edk2/x64/OVMF_VARS.4m.fd"),
             List.of("/usr/share/qemu/ovmf-x86_64-code.bin", "/usr/share/qemu/ovmf-x86_64-vars.bin"));
+    /** The same with Secure Boot: the variables hold Microsoft's keys. */
+    private static final List<List<String>> SECURE_PLACES = List.of(
+            List.of("/usr/share/OVMF/OVMF_CODE_4M.ms.fd", "/usr/share/OVMF/OVMF_VARS_4M.ms.fd"),
+            List.of("/usr/share/OVMF/OVMF_CODE.ms.fd", "/usr/share/OVMF/OVMF_VARS.ms.fd"),
+            List.of("/usr/share/pve-edk2-firmware/OVMF_CODE_4M.secboot.fd", "/usr/share/pve-edk2-firmware/OVMF_VARS_4M.ms.fd"),
+            List.of("/usr/share/edk2/ovmf/OVMF_CODE.secboot.fd", "/usr/share/edk2/ovmf/OVMF_VARS.secboot.fd"));
 
-    static void requireInstalled() throws Lack {
-        if (PLACES.stream().noneMatch(place -> place.stream().map(Path::of).allMatch(Files::exists))) {
-            throw new Lack("has no UEFI firmware (OVMF)",
-                    "firmware: uefi needs OVMF, which is not installed here: apt install ovmf (Fedora: edk2-ovmf)");
+    private static List<List<String>> places(MachineSpec machine) {
+        return machine.secureBoot() ? SECURE_PLACES : PLACES;
+    }
+
+    static void requireInstalled(MachineSpec machine) throws Lack {
+        String wanted = machine.secureBoot() ? "OVMF with Secure Boot" : "OVMF";
+        if (places(machine).stream().noneMatch(place -> place.stream().map(Path::of).allMatch(Files::exists))) {
+            throw new Lack("has no UEFI firmware (" + wanted + ")",
+                    "firmware: uefi needs " + wanted + ", which is not installed here: apt install ovmf (Fedora: edk2-ovmf)");
         }
     }
 
-    /** Those of a machine; its variables are made if it has none. */
-    static UefiFiles of(Path volume) throws IOException {
-        requireInstalled();
-        Path variables = volume.resolve(VARIABLES);
+    /** Those of a machine; its variables are made if it has none. Null if it boots by BIOS. */
+    static UefiFiles of(MachineSpec machine, Path volume) throws IOException {
+        if (machine.firmware() != MachineSpec.Firmware.UEFI) {
+            return null;
+        }
+        requireInstalled(machine);
+        Path variables = volume.resolve(machine.secureBoot() ? SECURE_VARIABLES : VARIABLES);
         List<String> sizes = new ArrayList<>();
-        for (List<String> place : PLACES) {
+        for (List<String> place : places(machine)) {
             Path code = Path.of(place.getFirst());
             Path empty = Path.of(place.getLast());
             if (Files.exists(code) && Files.exists(empty)) {
                 if (!Files.exists(variables)) {
-                    Path whole = variables.resolveSibling(VARIABLES + ".new");
+                    Path whole = variables.resolveSibling(variables.getFileName() + ".new");
                     Files.deleteIfExists(whole);
                     Files.copy(empty, whole);
                     Files.move(whole, variables);

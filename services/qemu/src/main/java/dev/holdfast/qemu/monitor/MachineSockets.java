@@ -51,6 +51,11 @@ public record MachineSockets(Path folder) {
         return folder.resolve("agent");
     }
 
+    /** Its TPM, for QEMU alone. */
+    public Path tpm() {
+        return folder.resolve("tpm");
+    }
+
     /** Its first serial line. */
     public Path serial() {
         return folder.resolve("serial");

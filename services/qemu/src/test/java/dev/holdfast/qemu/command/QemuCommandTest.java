@@ -48,7 +48,8 @@ class QemuCommandTest {
                 + "-device virtserialport,chardev=agent,name=org.qemu.guest_agent.0 "
                 + "-qmp unix:/run/vm/qmp,server=on,wait=off -qmp unix:/run/vm/qmp2,server=on,wait=off "
                 + "-serial unix:/run/vm/serial,server=on,wait=off -display none -vga std -vnc unix:/run/vm/vnc "
-                + "-device qemu-xhci -device usb-tablet -qmp unix:/run/vm/qmp3,server=on,wait=off");
+                + "-device qemu-xhci -device usb-tablet -qmp unix:/run/vm/qmp3,server=on,wait=off "
+                + "-set drive.disk0.file.locking=on");
     }
 
     @Test
@@ -91,6 +92,20 @@ class QemuCommandTest {
     }
 
     @Test
+    void windowsGetsEnlightenmentsWhichItsOwnerMayTurnOffAndAClockThatCatchesUp() {
+        MachineSpec spec = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4L << 30)
+                .set(MachineSpec::cpu, "Westmere,hv-ipi=off")
+                .set(MachineSpec::os, MachineSpec.Os.WINDOWS)
+                .set(MachineSpec::disks, List.of(SYSTEM))
+                .build();
+
+        assertThat(command(spec, "/srv/win", null))
+                .contains("pc-q35-7.2,accel=kvm,hpet=off", "base=utc,driftfix=slew")
+                .anyMatch(cpu -> cpu.matches("Westmere,hv-relaxed=on,.*hv-stimer=on.*,hv-ipi=off"));
+    }
+
+    @Test
     void eachCardOfEachGuestHasAnAddressOfItsOwn() {
         assertThat(List.of(QemuCommand.mac("shop", 0), QemuCommand.mac("shop", 1), QemuCommand.mac("mail", 0)))
                 .doesNotHaveDuplicates()
@@ -123,6 +138,6 @@ class QemuCommandTest {
     private static QemuCommand command(MachineSpec spec, String volume, UefiFiles firmware, int mtu) {
         return new QemuCommand("shop", spec, new QemuCommand.Here(
                 Path.of("/usr/bin/qemu-system-x86_64"), "pc-q35-7.2", Path.of(volume), "10.0.0.7",
-                new MachineSockets(Path.of("/run/vm")), firmware, Map.of(0, "tap0")), Set.of(), Map.of("br0", mtu));
+                new MachineSockets(Path.of("/run/vm")), firmware, Map.of(0, "tap0")), Set.of(), Map.of("br0", mtu), null);
     }
 }

@@ -18,6 +18,8 @@ import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.qemu.monitor.MonitorDialog;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,9 +27,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whether the QEMU of this machine takes what {@link QemuCommand} says. Nothing is booted. */
 class EveryDeviceTest {
@@ -44,6 +49,8 @@ class EveryDeviceTest {
         List<MachineDisk> disks = List.of(
                 MachineDisk.builder()
                         .set(MachineDisk::file, "system.raw")
+                        .set(MachineDisk::serial, "a, b")
+                        .set(MachineDisk::wwn, "0x5000c500a1b2c3d5")
                         .set(MachineDisk::bus, Bus.SATA)
                         .set(MachineDisk::sizeBytes, 1L << 20)
                         .build(),
@@ -55,6 +62,8 @@ class EveryDeviceTest {
                 MachineDisk.builder()
                         .set(MachineDisk::file, "data.raw")
                         .set(MachineDisk::bus, Bus.SCSI)
+                        .set(MachineDisk::serial, "12345678901234567890")
+                        .set(MachineDisk::wwn, "0x5000c500a1b2c3d4")
                         .set(MachineDisk::sizeBytes, 1L << 20)
                         .build(),
                 MachineDisk.builder().set(MachineDisk::file, "fast.raw").set(MachineDisk::sizeBytes, 1L << 20).build());
@@ -88,6 +97,36 @@ class EveryDeviceTest {
         assertThat(volume.resolve("uefi-variables.fd")).exists();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "pc-q35-7.2, 16, 8", "pc-q35-7.2, 17, 1", "pc-q35-7.2, 32, 8", "pc-q35-7.2, 26, 0", "pc-q35-7.2, 27, 0",
+        "pc-i440fx-7.2, 15, 8", "pc-i440fx-7.2, 16, 1", "pc-i440fx-7.2, 26, 0", "pc-i440fx-7.2, 32, 0"
+    })
+    void asManyDisksAsAreAllowedLeaveTheCardsTheirSlots(String type, int disks, int cards, @TempDir Path node) throws Exception {
+        Assumptions.assumeTrue(QemuProgram.find().isPresent(), "QEMU is not installed; infra/ci/prepare installs it");
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 64L << 20)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::type, type)
+                .set(MachineSpec::disks, IntStream.range(0, disks).mapToObj(disk -> MachineDisk.builder()
+                        .set(MachineDisk::file, disk + ".raw")
+                        .set(MachineDisk::sizeBytes, 1L << 20)
+                        .build()).toList())
+                .set(MachineSpec::network, IntStream.range(0, cards).mapToObj(card -> card("1809" + card, Model.VIRTIO)).toList())
+                .set(MachineSpec::agent, true)
+                .set(MachineSpec::accelerator, Accelerator.EMULATED)
+                .build();
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, "office")
+                .set(GuestSpec::address, "127.77.99.1")
+                .set(GuestSpec::port, 18090)
+                .set(GuestSpec::probe, ProbeSpec.Http.builder().build())
+                .set(GuestSpec::machine, machine)
+                .build();
+
+        assertThat(ending(spec, Files.createDirectories(node.resolve("live")), node)).endsWith("its power was cut");
+    }
+
     private static MachineNetwork card(String port, Model model) {
         return MachineNetwork.builder()
                 .set(MachineNetwork::forward, Map.of(port, 80))
@@ -101,10 +140,15 @@ class EveryDeviceTest {
         Process qemu = new ProcessBuilder(MachineProgram.of(spec, volume, spec.address(), sockets, "test").command())
                 .redirectErrorStream(true).redirectOutput(said.toFile()).start();
         try (MachineRun run = new MachineRun(spec.name(), sockets)) {
-            while (qemu.isAlive() && !Files.exists(sockets.monitor())) {
+            while (qemu.isAlive() && !Files.exists(sockets.serial())) {
                 Thread.sleep(20);
             }
-            assertThat(qemu.isAlive()).as(Files.readString(said)).isTrue();
+            // Its monitor listens before the devices are made, and answers after.
+            try (MonitorDialog monitor = new MonitorDialog(sockets.copies(), Duration.ofMinutes(1))) {
+                monitor.ask("query-status", "{}");
+            } catch (IOException ended) {
+                throw new AssertionError(Files.readString(said), ended);
+            }
             run.end(Duration.ZERO, grace -> {
                 boolean ended = qemu.destroyForcibly().onExit().orTimeout(10, TimeUnit.SECONDS).join() != null;
                 assertThat(ended).isTrue();

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,10 +75,11 @@ class MachineRunTest {
     }
 
     /** The disk of a small machine; whoever asks is skipped where there is none. */
-    static Path image() throws IOException, InterruptedException {
+    static Path image(String... options) throws IOException, InterruptedException {
         Assumptions.assumeTrue(QemuProgram.find().isPresent(),
                 "QEMU is not installed; infra/ci/prepare installs it (apt-get install qemu-system-x86)");
-        Process making = new ProcessBuilder("../../infra/ci/vm-image").redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process making = new ProcessBuilder(Stream.concat(Stream.of("../../infra/ci/vm-image"), Stream.of(options)).toList())
+                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String made = new String(making.getInputStream().readAllBytes()).strip();
         Assumptions.assumeTrue(making.waitFor() == 0, "infra/ci/vm-image made no machine; what it said is above");
         return Path.of(made.lines().toList().getLast());

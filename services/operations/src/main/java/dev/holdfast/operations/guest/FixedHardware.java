@@ -1,0 +1,124 @@
+package dev.holdfast.operations.guest;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.operations.OperationContext;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Fixes what a system recognizes its machine by: uuid, serial numbers and the machine's type. Licences depend on them, so
+ * they are chosen once, and a file that leaves them out keeps them.
+ */
+public final class FixedHardware {
+    private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,3}\\.[0-9]{1,4}");
+    private static final int SERIAL_DIGITS = 16;
+
+    private FixedHardware() {}
+
+    /**
+     * The specification to declare. While the previous release's schemas are in force, nothing is added to it.
+     *
+     * @param before of the guest whose data it goes on with; null for none
+     */
+    static GuestSpec of(OperationContext context, GuestSpec spec, GuestSpec before, ClusterState state) {
+        // Not only the allowed nodes: an import is tied to one at first.
+        List<MachineHost> hosts = state.nodes().values().stream().map(NodeState::host).filter(Objects::nonNull).toList();
+        GuestSpec fixed = of(spec, before, hosts);
+        return fixed.equals(spec) || context.operator().canDeclare(fixed) ? fixed : spec;
+    }
+
+    static GuestSpec of(GuestSpec spec, GuestSpec before, List<MachineHost> hosts) {
+        MachineSpec machine = spec.machine();
+        if (machine == null) {
+            return spec;
+        }
+        MachineSpec old = before == null ? null : before.machine();
+        if (old == null) {
+            return spec.with(GuestSpec::machine, made(machine, commonType(hosts)));
+        }
+        return old.uuid() == null ? spec : spec.with(GuestSpec::machine, kept(machine, old));
+    }
+
+    /** A copy that runs beside its original is another machine. Its disks keep their numbers: it mounts by them. */
+    public static MachineSpec ofCopy(MachineSpec machine) {
+        return machine.uuid() == null
+                ? machine
+                : machine.with(MachineSpec::uuid, UUID.randomUUID().toString())
+                        .with(MachineSpec::serial, machine.serial() == null ? null : serial());
+    }
+
+    /** One that brings its uuid has been somewhere before, and gets no numbers that it did not have there. */
+    private static MachineSpec made(MachineSpec machine, String type) {
+        MachineSpec typed = machine.with(MachineSpec::type, either(machine.type(), type));
+        return machine.uuid() != null
+                ? typed
+                : typed.toBuilder()
+                        .set(MachineSpec::uuid, UUID.randomUUID().toString())
+                        .set(MachineSpec::serial, either(machine.serial(), serial()))
+                        .set(
+                                MachineSpec::disks,
+                                machine.disks().stream().map(FixedHardware::made).toList())
+                        .build();
+    }
+
+    private static MachineDisk made(MachineDisk disk) {
+        return disk.kind() == MachineDisk.Kind.DISK
+                ? disk.with(MachineDisk::serial, either(disk.serial(), serial()))
+                : disk;
+    }
+
+    private static MachineSpec kept(MachineSpec machine, MachineSpec old) {
+        return machine.toBuilder()
+                .set(MachineSpec::uuid, either(machine.uuid(), old.uuid()))
+                .set(MachineSpec::serial, either(machine.serial(), old.serial()))
+                .set(MachineSpec::type, either(machine.type(), old.type()))
+                .set(
+                        MachineSpec::disks,
+                        machine.disks().stream().map(disk -> kept(disk, old)).toList())
+                .build();
+    }
+
+    private static MachineDisk kept(MachineDisk disk, MachineSpec old) {
+        return old.disks().stream()
+                .filter(known -> known.file().equals(disk.file()))
+                .findFirst()
+                .map(known -> disk.with(MachineDisk::serial, either(disk.serial(), known.serial()))
+                        .with(
+                                MachineDisk::wwn,
+                                disk.bus() == MachineDisk.Bus.VIRTIO ? null : either(disk.wwn(), known.wwn())))
+                .orElseGet(() -> made(disk));
+    }
+
+    /** That of the oldest QEMU among the nodes; null if none has named its version. */
+    private static String commonType(List<MachineHost> hosts) {
+        return hosts.stream()
+                .map(MachineHost::qemu)
+                .filter(version -> version != null && VERSION.matcher(version).matches())
+                .min(Comparator.comparing(
+                        version -> Stream.of(version.split("\\."))
+                                .mapToInt(Integer::parseInt)
+                                .toArray(),
+                        Arrays::compare))
+                .map("pc-q35-"::concat)
+                .orElse(null);
+    }
+
+    private static String serial() {
+        return "HF" + HexFormat.of().withUpperCase().toHexDigits(UUID.randomUUID().getLeastSignificantBits(), SERIAL_DIGITS);
+    }
+
+    private static String either(String given, String otherwise) {
+        return given == null ? otherwise : given;
+    }
+}
