@@ -3,10 +3,12 @@
 name: office
 
 machine:
+  os: windows
   memory: 8GiB
   cpus: 4
   firmware: uefi
-  clock: localtime
+  secureBoot: true
+  tpm: true                  # needs the package swtpm
   disks:
     - file: windows.raw
       bus: sata
@@ -16,6 +18,7 @@ machine:
   network:
     - bridge: br0
       model: e1000e
+      # vlan: 110
 
 # Remote desktop answers once Windows runs.
 address: 10.77.0.51

@@ -15,7 +15,7 @@ machine:
   network:
     - bridge: br0            # on every node that may run it
   agent: true                # qemu-guest-agent is installed in it
-  # freeze: false            # the agent does not freeze its file systems for snapshots: for Windows
+  # freeze: false            # the agent does not freeze its file systems for snapshots
 
 # The address that the machine gives itself, and its service there: what the probe asks.
 address: 10.77.0.50

@@ -22,6 +22,10 @@
       <groupId>dev.holdfast</groupId><artifactId>holdfast-probe</artifactId><version>${project.version}</version>
       <type>test-jar</type><scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-qemu</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -42,8 +42,8 @@ class MachineProofTest {
 
     @Test
     @Tag("release")
-    void aMachineWithUefiAnswersAtAForwardedPort() throws Exception {
-        assertProven(machine("memory: 256MiB, firmware: uefi, network: [{forward: {80: 80}}]", "http")
+    void aMachineWithUefiAndATpmAnswersAtAForwardedPort() throws Exception {
+        assertProven(machine("memory: 256MiB, firmware: uefi, tpm: true, network: [{forward: {80: 80}}]", "http")
                 .with(GuestSpec::address, "10.77.0.50"));
     }
 

@@ -12,6 +12,7 @@ import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.qemu.monitor.SerialShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

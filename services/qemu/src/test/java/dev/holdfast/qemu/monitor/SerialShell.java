@@ -1,4 +1,4 @@
-package dev.holdfast.recovery.machine;
+package dev.holdfast.qemu.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
