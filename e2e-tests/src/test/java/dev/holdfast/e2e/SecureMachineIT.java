@@ -28,8 +28,8 @@ class SecureMachineIT {
     private static final String SECRET = "the clinic's key";
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     /** The last is what the firmware measured of Secure Boot: BitLocker seals its key to it. */
-    private static final String IDENTITY = "cd /sys/class; cat dmi/id/product_uuid dmi/id/product_serial block/vda/serial"
-            + " tpm/tpm0/pcr-sha256/7";
+    private static final String IDENTITY =
+            "cd /sys/class; cat dmi/id/product_uuid dmi/id/product_serial block/vda/serial" + " tpm/tpm0/pcr-sha256/7";
 
     private static final String FILE = """
             name: office
@@ -54,7 +54,8 @@ class SecureMachineIT {
         try (TestCluster cluster = TestCluster.withoutGuests(GUEST)) {
             cluster.keepFromOthers();
             stage(cluster, image);
-            String file = Files.writeString(cluster.folder().resolve("office.yaml"), FILE).toString();
+            String file = Files.writeString(cluster.folder().resolve("office.yaml"), FILE)
+                    .toString();
             cluster.holdfast(0, "guest", "add", file);
             cluster.await("it answers", PATIENCE, () -> cluster.runner().isPresent());
             MachineSpec made = cluster.guest().orElseThrow().spec().machine();
@@ -64,7 +65,9 @@ class SecureMachineIT {
                 identity = shell.run(IDENTITY);
                 shell.seal(SECRET);
             }
-            assertThat(identity).containsSubsequence(made.uuid(), made.serial(), made.disks().getFirst().serial());
+            assertThat(identity)
+                    .containsSubsequence(
+                            made.uuid(), made.serial(), made.disks().getFirst().serial());
             assertThat(made.type()).startsWith("pc-q35-");
 
             cluster.holdfast(0, "guest", "add", file, "--replace");
@@ -72,7 +75,8 @@ class SecureMachineIT {
             String first = cluster.owner();
             cluster.holdfast(0, "guest", "switchover", GUEST);
             expectElsewhere(cluster, first, identity);
-            assertThat(cluster.events(RunnerDischarged.class)).anyMatch(it -> it.summary().contains("its memory was saved"));
+            assertThat(cluster.events(RunnerDischarged.class))
+                    .anyMatch(it -> it.summary().contains("its memory was saved"));
             assertThat(generationId(cluster)).isEqualTo(generation);
 
             String second = cluster.owner();
@@ -91,13 +95,20 @@ class SecureMachineIT {
         run("chmod", "o+x", folder.root().toString());
         for (String node : cluster.machines().config().nodes()) {
             StagedVolume volume = StagedVolume.of(folder.node(node).volumes(), Optional.empty(), GUEST);
-            run("cp", "--sparse=always", image, volume.open().resolve("system.raw").toString());
+            run(
+                    "cp",
+                    "--sparse=always",
+                    image,
+                    volume.open().resolve("system.raw").toString());
             volume.complete();
         }
     }
 
     private static void expectElsewhere(TestCluster cluster, String than, String identity) throws Exception {
-        cluster.await("it answers elsewhere", PATIENCE, () -> cluster.runner().filter(node -> !node.equals(than)).isPresent());
+        cluster.await(
+                "it answers elsewhere",
+                PATIENCE,
+                () -> cluster.runner().filter(node -> !node.equals(than)).isPresent());
         try (SerialShell shell = shell(cluster)) {
             assertThat(shell.run(IDENTITY)).isEqualTo(identity);
             assertThat(shell.unseal()).isEqualTo(SECRET);
@@ -115,11 +126,13 @@ class SecureMachineIT {
     }
 
     private static MachineSockets sockets(TestCluster cluster) {
-        return MachineSockets.of(cluster.processes().folder().node(cluster.owner()).run(), GUEST);
+        return MachineSockets.of(
+                cluster.processes().folder().node(cluster.owner()).run(), GUEST);
     }
 
     private static String run(String... command) throws IOException {
-        Command.Result result = Command.of(command).within(Duration.ofMinutes(10)).run();
+        Command.Result result =
+                Command.of(command).within(Duration.ofMinutes(10)).run();
         assertThat(result.succeeded()).as(result.toString()).isTrue();
         return result.output();
     }

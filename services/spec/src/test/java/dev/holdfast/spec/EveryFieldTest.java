@@ -97,7 +97,8 @@ class EveryFieldTest {
     @MethodSource("keys")
     void anotherValueComesBackFromYamlAndFromAvro(GuestKey key) {
         List<GuestSpec> changed = new ArrayList<>();
-        for (GuestSpec guest : Stream.concat(GUESTS.stream(), Stream.of(WINDOWS)).toList()) {
+        for (GuestSpec guest :
+                Stream.concat(GUESTS.stream(), Stream.of(WINDOWS)).toList()) {
             valuesFor(key.field())
                     .map(value -> (GuestSpec) withValue(guest, key.field(), value))
                     .filter(spec -> spec != null && !spec.equals(guest) && !isRefusedInAFile(spec, key))

@@ -25,7 +25,11 @@ final class IdentityRules {
 
     static void disk(Checks checks, String serial, String wwn, MachineDisk.Bus bus) {
         checks.that(fits(DISK_SERIAL, serial), "serial", serial, "must be 1 to 20 ASCII characters")
-                .that(fits(WWN, wwn), "wwn", wwn, "must be 0x and 16 hexadecimal digits, for example 0x5000c500a1b2c3d4")
+                .that(
+                        fits(WWN, wwn),
+                        "wwn",
+                        wwn,
+                        "must be 0x and 16 hexadecimal digits, for example 0x5000c500a1b2c3d4")
                 .that(wwn == null || bus != MachineDisk.Bus.VIRTIO, "wwn", wwn, "needs 'bus: scsi' or 'bus: sata'");
     }
 

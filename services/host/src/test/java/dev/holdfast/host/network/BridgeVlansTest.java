@@ -48,15 +48,25 @@ class BridgeVlansTest {
                 && python3 -c "$3" $taps""";
 
         Command.Result result = Command.of(
-                        "unshare", "--net", "sh", "-c", script,
+                        "unshare",
+                        "--net",
+                        "sh",
+                        "-c",
+                        script,
                         ProcessHandle.current().info().command().orElseThrow(),
-                        System.getProperty("java.class.path"), getClass().getName(), MACHINES)
+                        System.getProperty("java.class.path"),
+                        getClass().getName(),
+                        MACHINES)
                 .withErrors()
                 .within(Duration.ofMinutes(10))
                 .run();
 
         assertThat(result.output().lines())
                 .containsExactly(
-                        "a110 reaches ['b110']", "b110 reaches ['a110']", "c120 reaches []", "d0 reaches ['e0']", "e0 reaches ['d0']");
+                        "a110 reaches ['b110']",
+                        "b110 reaches ['a110']",
+                        "c120 reaches []",
+                        "d0 reaches ['e0']",
+                        "e0 reaches ['d0']");
     }
 }

@@ -33,7 +33,10 @@ public final class FixedHardware {
      */
     static GuestSpec of(OperationContext context, GuestSpec spec, GuestSpec before, ClusterState state) {
         // Not only the allowed nodes: an import is tied to one at first.
-        List<MachineHost> hosts = state.nodes().values().stream().map(NodeState::host).filter(Objects::nonNull).toList();
+        List<MachineHost> hosts = state.nodes().values().stream()
+                .map(NodeState::host)
+                .filter(Objects::nonNull)
+                .toList();
         GuestSpec fixed = of(spec, before, hosts);
         return fixed.equals(spec) || context.operator().canDeclare(fixed) ? fixed : spec;
     }
@@ -68,7 +71,9 @@ public final class FixedHardware {
                         .set(MachineSpec::serial, either(machine.serial(), serial()))
                         .set(
                                 MachineSpec::disks,
-                                machine.disks().stream().map(FixedHardware::made).toList())
+                                machine.disks().stream()
+                                        .map(FixedHardware::made)
+                                        .toList())
                         .build();
     }
 
@@ -115,7 +120,10 @@ public final class FixedHardware {
     }
 
     private static String serial() {
-        return "HF" + HexFormat.of().withUpperCase().toHexDigits(UUID.randomUUID().getLeastSignificantBits(), SERIAL_DIGITS);
+        return "HF"
+                + HexFormat.of()
+                        .withUpperCase()
+                        .toHexDigits(UUID.randomUUID().getLeastSignificantBits(), SERIAL_DIGITS);
     }
 
     private static String either(String given, String otherwise) {

@@ -74,7 +74,8 @@ public record GuestDeclaration(OperationContext context) {
                 ? Optional.empty()
                 : LeftData.of(spec.name(), state, context.access(), context::journal);
         Optional<EarlierData> left = earlier.map(LeftData.Left::data);
-        GuestSpec fixed = FixedHardware.of(context, spec, earlier.map(LeftData.Left::spec).orElse(null), state);
+        GuestSpec fixed =
+                FixedHardware.of(context, spec, earlier.map(LeftData.Left::spec).orElse(null), state);
         String first = spec.nodes().allowed().stream().findFirst().orElse(null);
         sayLimits(spec, left.map(EarlierData::node).orElse(first), fresh);
         Operator.Answer answer = FailoverWarning.declare(context, fixed, left.orElse(null));

@@ -21,7 +21,8 @@ class FixedHardwareTest {
         MachineSpec other = FixedHardware.of(FILE, null, List.of()).machine();
 
         assertThat(Stream.of(made.machine(), other)
-                        .flatMap(it -> Stream.of(it.uuid(), it.serial(), it.disks().getFirst().serial())))
+                        .flatMap(it -> Stream.of(
+                                it.uuid(), it.serial(), it.disks().getFirst().serial())))
                 .doesNotContainNull()
                 .doesNotHaveDuplicates();
     }
@@ -43,7 +44,9 @@ class FixedHardwareTest {
 
         assertThat(FixedHardware.of(FILE, made, List.of())).isEqualTo(made);
         assertThat(disks.getLast()).isEqualTo(made.machine().disks().getFirst());
-        assertThat(disks.getFirst().serial()).isNotNull().isNotEqualTo(disks.getLast().serial());
+        assertThat(disks.getFirst().serial())
+                .isNotNull()
+                .isNotEqualTo(disks.getLast().serial());
     }
 
     @Test
@@ -64,7 +67,7 @@ class FixedHardwareTest {
     }
 
     private static GuestSpec file(String more, String disks) {
-        return SmallCluster.spec(
-                "{name: vm, port: 80, probe: {kind: http}, machine: {%s memory: 1GiB, disks: [%s]}}".formatted(more, disks));
+        return SmallCluster.spec("{name: vm, port: 80, probe: {kind: http}, machine: {%s memory: 1GiB, disks: [%s]}}"
+                .formatted(more, disks));
     }
 }

@@ -40,13 +40,13 @@ record DiskOptions(MachineSpec machine, String type, Path volume, Set<String> mi
                 all.addAll(List.of("-device", "ich9-ahci,id=sata" + sata / SATA_PORTS + slots.next()));
             }
             String medium = disk.kind() == Kind.CDROM ? "cd" : "hd";
-            String device =
-                    switch (disk.bus()) {
-                        case VIRTIO -> "virtio-blk-pci" + slots.next();
-                        case SCSI -> "scsi-" + medium + ",bus=scsi.0";
-                        case SATA -> "ide-%s,bus=sata%d.%d".formatted(medium, sata / SATA_PORTS, sata++ % SATA_PORTS);
-                    };
-            all.addAll(List.of("-device", "%s,drive=disk%d,bootindex=%d%s".formatted(device, i, i + 1, identity(disk))));
+            String device = switch (disk.bus()) {
+                case VIRTIO -> "virtio-blk-pci" + slots.next();
+                case SCSI -> "scsi-" + medium + ",bus=scsi.0";
+                case SATA -> "ide-%s,bus=sata%d.%d".formatted(medium, sata / SATA_PORTS, sata++ % SATA_PORTS);
+            };
+            all.addAll(
+                    List.of("-device", "%s,drive=disk%d,bootindex=%d%s".formatted(device, i, i + 1, identity(disk))));
         }
         return all;
     }
@@ -73,7 +73,8 @@ record DiskOptions(MachineSpec machine, String type, Path volume, Set<String> mi
             all.addAll(List.of("-device", BRIDGE));
         }
         return IntStream.range(0, (int) needed)
-                .mapToObj(i -> needed <= most || i < beforeCards ? "" : ",bus=disks,addr=0x%x".formatted(i - beforeCards + 1))
+                .mapToObj(i ->
+                        needed <= most || i < beforeCards ? "" : ",bus=disks,addr=0x%x".formatted(i - beforeCards + 1))
                 .iterator();
     }
 

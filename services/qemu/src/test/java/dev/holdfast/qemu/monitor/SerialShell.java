@@ -39,7 +39,9 @@ public final class SerialShell implements Closeable {
         long deadline = System.nanoTime() + patience.toNanos();
         while (said.indexOf(text) < 0) {
             int read = line.read(bytes.clear());
-            assertThat(read >= 0 && System.nanoTime() - deadline < 0).as("'%s' follows on: %s", text, said).isTrue();
+            assertThat(read >= 0 && System.nanoTime() - deadline < 0)
+                    .as("'%s' follows on: %s", text, said)
+                    .isTrue();
             said.append(StandardCharsets.ISO_8859_1.decode(bytes.flip()));
             Thread.sleep(read == 0 ? 20 : 0);
         }
@@ -70,7 +72,8 @@ public final class SerialShell implements Closeable {
     /** The answer behind its header. */
     private String tpm(String command) throws IOException, InterruptedException {
         String whole = "8002%08x%s".formatted(6 + command.length() / 2, command);
-        String answer = run("(echo " + whole + " | xxd -r -p >&3; dd bs=4096 count=1 <&3 2> /dev/null | xxd -p) 3<> /dev/tpm0")
+        String answer = run("(echo " + whole
+                        + " | xxd -r -p >&3; dd bs=4096 count=1 <&3 2> /dev/null | xxd -p) 3<> /dev/tpm0")
                 .replaceAll("\\s", "");
         assertThat(answer).as("the TPM's answer").matches("8002.{8}0{8}.*");
         return answer.substring(20);

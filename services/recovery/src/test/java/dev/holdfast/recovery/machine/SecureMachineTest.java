@@ -35,21 +35,25 @@ class SecureMachineTest {
             .set(GuestSpec::name, "office")
             .set(GuestSpec::port, 80)
             .set(GuestSpec::probe, ProbeSpec.Http.builder().build())
-            .set(GuestSpec::machine, MachineSpec.builder()
-                    .set(MachineSpec::memoryBytes, 384L << 20)
-                    .set(MachineSpec::cpu, "max")
-                    .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
-                    .set(MachineSpec::os, MachineSpec.Os.WINDOWS)
-                    .set(MachineSpec::firmware, MachineSpec.Firmware.UEFI)
-                    .set(MachineSpec::secureBoot, true)
-                    .set(MachineSpec::tpm, true)
-                    .set(MachineSpec::uuid, UUID)
-                    .set(MachineSpec::serial, "LIC, 42")
-                    .set(MachineSpec::disks, List.of(MachineDisk.builder()
-                            .set(MachineDisk::file, "system.raw")
-                            .set(MachineDisk::serial, "WD-7,1")
-                            .build()))
-                    .build())
+            .set(
+                    GuestSpec::machine,
+                    MachineSpec.builder()
+                            .set(MachineSpec::memoryBytes, 384L << 20)
+                            .set(MachineSpec::cpu, "max")
+                            .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                            .set(MachineSpec::os, MachineSpec.Os.WINDOWS)
+                            .set(MachineSpec::firmware, MachineSpec.Firmware.UEFI)
+                            .set(MachineSpec::secureBoot, true)
+                            .set(MachineSpec::tpm, true)
+                            .set(MachineSpec::uuid, UUID)
+                            .set(MachineSpec::serial, "LIC, 42")
+                            .set(
+                                    MachineSpec::disks,
+                                    List.of(MachineDisk.builder()
+                                            .set(MachineDisk::file, "system.raw")
+                                            .set(MachineDisk::serial, "WD-7,1")
+                                            .build()))
+                            .build())
             .build();
 
     @TempDir
@@ -78,9 +82,11 @@ class SecureMachineTest {
     void whatItSealedBeforeItWasKilledIsUnsealedByItsCopy() throws Exception {
         boot(MachineRunTest.image("--signed"), "a");
         shell.await("ready, power button");
-        assertThat(shell.run("cat /sys/class/dmi/id/product_uuid /sys/class/dmi/id/product_serial /sys/block/vda/serial"))
+        assertThat(shell.run(
+                        "cat /sys/class/dmi/id/product_uuid /sys/class/dmi/id/product_serial /sys/block/vda/serial"))
                 .containsSubsequence(UUID, "LIC, 42", "WD-7,1");
-        assertThat(shell.run("tail -c 1 /sys/firmware/efi/efivars/SecureBoot-* | xxd -p")).isEqualTo("01");
+        assertThat(shell.run("tail -c 1 /sys/firmware/efi/efivars/SecureBoot-* | xxd -p"))
+                .isEqualTo("01");
         try (MonitorDialog monitor = new MonitorDialog(sockets.people(), PATIENCE)) {
             assertThat(monitor.ask("query-vm-generation-id", "{}").text("guid")).contains(GENERATION);
         }
@@ -88,7 +94,13 @@ class SecureMachineTest {
         ProcessHandle swtpm = qemu.children().findFirst().orElseThrow();
 
         pullPlug();
-        assertThat(Command.of("timeout", "60", "sh", "-c", "while grep -qs . /proc/$0/cmdline; do sleep 0.1; done", "" + swtpm.pid())
+        assertThat(Command.of(
+                                "timeout",
+                                "60",
+                                "sh",
+                                "-c",
+                                "while grep -qs . /proc/$0/cmdline; do sleep 0.1; done",
+                                "" + swtpm.pid())
                         .run()
                         .succeeded())
                 .as("swtpm ends with QEMU")
@@ -115,10 +127,13 @@ class SecureMachineTest {
 
     private void start(String node) throws Exception {
         sockets = MachineSockets.of(folder.resolve("run-" + node), SPEC.name());
-        MachineProgram program =
-                MachineProgram.of(SPEC, folder.resolve(node), "127.0.0.1", sockets, "test", Lookups.fresh(), GENERATION);
+        MachineProgram program = MachineProgram.of(
+                SPEC, folder.resolve(node), "127.0.0.1", sockets, "test", Lookups.fresh(), GENERATION);
         Path said = folder.resolve("qemu.log");
-        qemu = new ProcessBuilder(program.command()).redirectErrorStream(true).redirectOutput(said.toFile()).start();
+        qemu = new ProcessBuilder(program.command())
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile())
+                .start();
         // QEMU makes this one after that of the serial line.
         while (qemu.isAlive() && !Files.exists(sockets.screen())) {
             Thread.sleep(20);
@@ -128,6 +143,9 @@ class SecureMachineTest {
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        assertThat(Command.of("cp", "-a", "--sparse=always", from.toString(), to.toString()).run().succeeded()).isTrue();
+        assertThat(Command.of("cp", "-a", "--sparse=always", from.toString(), to.toString())
+                        .run()
+                        .succeeded())
+                .isTrue();
     }
 }

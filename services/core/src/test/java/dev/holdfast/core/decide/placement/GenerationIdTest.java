@@ -19,7 +19,11 @@ class GenerationIdTest {
     private static final MachineSpec MACHINE = MachineSpec.builder()
             .set(MachineSpec::memoryBytes, 1L << 30)
             .set(MachineSpec::uuid, "3f2a9c1e-7b4d-4e0a-9c55-0d1e2f3a4b5c")
-            .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+            .set(
+                    MachineSpec::disks,
+                    List.of(MachineDisk.builder()
+                            .set(MachineDisk::file, "system.raw")
+                            .build()))
             .build();
 
     private final Cluster cluster = Cluster.ofThree();
