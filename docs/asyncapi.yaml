@@ -2371,7 +2371,7 @@ components:
     guest.specs-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
-      x-version: 6
+      x-version: 5
       x-derived-id: 2075831467
       schema:
         type: record
@@ -3654,7 +3654,7 @@ components:
     guest.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
-      x-version: 6
+      x-version: 5
       x-derived-id: 1142937905
       schema:
         type: record
@@ -5817,7 +5817,7 @@ components:
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 9
+      x-version: 8
       x-derived-id: 1752429363
       schema:
         type: record
@@ -9385,7 +9385,7 @@ components:
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 9
+      x-version: 8
       x-derived-id: 1678308141
       schema:
         type: record
@@ -12606,7 +12606,7 @@ components:
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 9
+      x-version: 8
       x-derived-id: 2049834232
       schema:
         type: record
