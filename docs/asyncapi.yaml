@@ -2372,7 +2372,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
       x-version: 5
-      x-derived-id: 2075831467
+      x-derived-id: 2006058184
       schema:
         type: record
         name: GuestSpecsValue
@@ -2538,6 +2538,13 @@ components:
                             - type: record
                               name: ProbeSpecAgent
                               doc: The guest, a virtual machine, answers when the QEMU guest agent in it does.
+                              fields:
+                                - name: timing
+                                  type: ProbeTiming
+                                  doc: When to probe, and when silence counts.
+                            - type: record
+                              name: ProbeSpecRdp
+                              doc: The guest answers when Remote Desktop replies to a connection request.
                               fields:
                                 - name: timing
                                   type: ProbeTiming
@@ -3655,7 +3662,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
       x-version: 5
-      x-derived-id: 1142937905
+      x-derived-id: 1920119530
       schema:
         type: record
         name: GuestCommandsValue
@@ -3834,6 +3841,13 @@ components:
                             - type: record
                               name: ProbeSpecAgent
                               doc: The guest, a virtual machine, answers when the QEMU guest agent in it does.
+                              fields:
+                                - name: timing
+                                  type: ProbeTiming
+                                  doc: When to probe, and when silence counts.
+                            - type: record
+                              name: ProbeSpecRdp
+                              doc: The guest answers when Remote Desktop replies to a connection request.
                               fields:
                                 - name: timing
                                   type: ProbeTiming
@@ -5818,7 +5832,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 8
-      x-derived-id: 1752429363
+      x-derived-id: 1319277335
       schema:
         type: record
         name: ClusterEventsValue
@@ -6819,6 +6833,13 @@ components:
                                     - type: record
                                       name: ProbeSpecAgent
                                       doc: The guest, a virtual machine, answers when the QEMU guest agent in it does.
+                                      fields:
+                                        - name: timing
+                                          type: ProbeTiming
+                                          doc: When to probe, and when silence counts.
+                                    - type: record
+                                      name: ProbeSpecRdp
+                                      doc: The guest answers when Remote Desktop replies to a connection request.
                                       fields:
                                         - name: timing
                                           type: ProbeTiming
@@ -9386,7 +9407,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 8
-      x-derived-id: 1678308141
+      x-derived-id: 1556748102
       schema:
         type: record
         name: ClusterStateValue
@@ -11031,6 +11052,13 @@ components:
                                 - name: timing
                                   type: ProbeTiming
                                   doc: When to probe, and when silence counts.
+                            - type: record
+                              name: ProbeSpecRdp
+                              doc: The guest answers when Remote Desktop replies to a connection request.
+                              fields:
+                                - name: timing
+                                  type: ProbeTiming
+                                  doc: When to probe, and when silence counts.
                           doc: How to find out that its service answers.
                         - name: restart
                           type:
@@ -12607,7 +12635,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 8
-      x-derived-id: 2049834232
+      x-derived-id: 1997864189
       schema:
         type: record
         name: AuditJournalValue
@@ -13680,6 +13708,13 @@ components:
                                           - type: record
                                             name: ProbeSpecAgent
                                             doc: The guest, a virtual machine, answers when the QEMU guest agent in it does.
+                                            fields:
+                                              - name: timing
+                                                type: ProbeTiming
+                                                doc: When to probe, and when silence counts.
+                                          - type: record
+                                            name: ProbeSpecRdp
+                                            doc: The guest answers when Remote Desktop replies to a connection request.
                                             fields:
                                               - name: timing
                                                 type: ProbeTiming

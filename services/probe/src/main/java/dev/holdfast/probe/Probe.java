@@ -46,6 +46,7 @@ public final class Probe {
                     sql.password(), sql.query());
             case ProbeSpec.Command command -> new CommandQuestion(
                     values.command("probe.command", command.command()), environment(spec, values), spec.runAs());
+            case ProbeSpec.Rdp _ -> new RdpProbe(address, spec.port());
             case ProbeSpec.Agent _ -> () -> ping(new GuestAgent(sockets));
         };
         return new Probe(spec.name(), question, spec.probe().timing().timeout());

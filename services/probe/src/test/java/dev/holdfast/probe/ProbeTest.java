@@ -17,12 +17,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import org.hsqldb.server.Server;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,26 @@ public class ProbeTest {
                 .set(ProbeSpec.Sql::timing, PATIENT)
                 .build(), port)))
                 .as("a dead database is found without its password").contains("refused");
+    }
+
+    @Test
+    void onlyAConfirmedConnectionAnswersAnRdpProbe() throws Exception {
+        assertThat(askRdp("030000130ed000001234000200080002000000")).isInstanceOf(ProbeResult.Answering.class);
+        assertThat(askRdp("")).as("a forwarded port with nothing behind it").isInstanceOf(ProbeResult.Failing.class);
+        assertThat(askRdp("5353482d322e302d")).as("ssh").isInstanceOf(ProbeResult.Failing.class);
+    }
+
+    private ProbeResult askRdp(String reply) throws Exception {
+        try (ServerSocket open = listen()) {
+            Thread.ofVirtual().start(new FutureTask<>(() -> {
+                try (Socket client = open.accept()) {
+                    client.getInputStream().readNBytes(client.getInputStream().readNBytes(4)[3] - 4);
+                    client.getOutputStream().write(HexFormat.of().parseHex(reply));
+                    return null;
+                }
+            }));
+            return probe(new ProbeSpec.Rdp(PATIENT), open.getLocalPort()).ask();
+        }
     }
 
     @Test

@@ -139,6 +139,7 @@ final class CopySpec {
     private static ProbeSpec timed(ProbeSpec probe, ProbeTiming timing) {
         return switch (probe) {
             case ProbeSpec.Tcp _ -> ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, timing);
+            case ProbeSpec.Rdp rdp -> rdp.with(ProbeSpec.Rdp::timing, timing);
             case ProbeSpec.Agent _ ->
                 ProbeSpec.Agent.builder().set(ProbeSpec.Agent::timing, timing).build();
             case ProbeSpec.Command command ->

@@ -117,6 +117,7 @@ final class Transcript {
                         .formatted(port, http.leastStatus(), http.mostStatus());
             case ProbeSpec.Sql _ -> "The copy answered the SQL probe's query.";
             case ProbeSpec.Command _ -> "The probe's command ended with status 0.";
+            case ProbeSpec.Rdp _ -> "Remote Desktop in the copy answered on port " + port + ".";
             case ProbeSpec.Agent _ -> "The guest agent in the copy answered.";
         };
     }

@@ -65,9 +65,10 @@ final class GuestImport extends Verb {
     @Option(names = "--disk", paramLabel = "NAME=FILE", description = "Path of a disk. NAME is the disk's name in the source.")
     private Map<String, Path> disks = Map.of();
 
-    @Option(names = "--bridge", paramLabel = "BRIDGE", description = {
-            "Bridge for the network cards; every node needs it. Default: the source's bridge if it exists here, otherwise forwarded ports"})
-    private String bridge;
+    @Option(names = "--bridge", paramLabel = "[NETWORK=]BRIDGE[:VLAN]", description = {
+            "Bridge for a network of the source; every node needs it. Repeat it for each network. "
+                    + "Default: the source's bridge if it exists here, otherwise forwarded ports"})
+    private List<String> bridges = List.of();
 
     @Option(names = "--forward", paramLabel = "PORT=INSIDE", description = {
             "Forward PORT at the guest's address to port INSIDE of the machine. Default: 2222=22; for Windows 3389=3389"})
@@ -88,7 +89,7 @@ final class GuestImport extends Verb {
     @Override
     public Integer call() {
         ImportAsGuest importing = new ImportAsGuest(
-                source, new Wishes(name, format, disks, bridge, forward, address, port, agent), progress());
+                source, new Wishes(name, format, disks, bridges, forward, address, port, agent), progress());
         Draft draft = importing.draft();
         if (check) {
             Fields fields = report(draft, importing.likelyWarnings(data(), node));

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The names and numbers by which a system recognizes its machine and disks. */
-final class IdentityRules {
-    private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-    private static final Pattern WWN = Pattern.compile("0x[0-9a-f]{16}");
-    private static final Pattern MACHINE_SERIAL = Pattern.compile("[ -~]{1,64}");
+public final class IdentityRules {
+    public static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    public static final Pattern WWN = Pattern.compile("0x[0-9a-f]{16}");
+    public static final Pattern MACHINE_SERIAL = Pattern.compile("[ -~]{1,64}");
     /** Virtio and ATA have room for no more. */
-    private static final Pattern DISK_SERIAL = Pattern.compile("[ -~]{1,20}");
+    public static final Pattern DISK_SERIAL = Pattern.compile("[ -~]{1,20}");
 
     private IdentityRules() {}
 

@@ -117,4 +117,16 @@ public sealed interface ProbeSpec {
             return RecordBuilder.of(Agent.class).set(Agent::timing, ProbeTiming.DEFAULT);
         }
     }
+
+    /** The guest answers when Remote Desktop replies to a connection request. Nobody logs in. */
+    record Rdp(ProbeTiming timing) implements ProbeSpec, Buildable<Rdp> {
+
+        public Rdp {
+            new Checks().given("timing", timing).refuseIfAny();
+        }
+
+        public static RecordBuilder<Rdp> builder() {
+            return RecordBuilder.of(Rdp.class).set(Rdp::timing, ProbeTiming.DEFAULT);
+        }
+    }
 }

@@ -22,5 +22,6 @@ record DiskPart(DiskImage image, String target, long bytes) implements Part {
     @Override
     public void bring(Path to, LongConsumer done) {
         QemuImg.convert(image, to, percent -> done.accept(Math.round(bytes * percent / 100)));
+        RunningSource.refuseOpen(image.file());
     }
 }

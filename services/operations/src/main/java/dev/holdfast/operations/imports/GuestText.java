@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public final class GuestText {
 
     /** What YAML takes for text without quotes, wherever it stands; numbers with a unit among it. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z/$][A-Za-z0-9./_@%=${}+-]*|--?[A-Za-z][A-Za-z0-9./_@%=${}+-]*|[0-9]+[A-Za-z]+");
+    private static final Pattern PLAIN = Pattern.compile("(?!(?i:null|true|false)$)[A-Za-z/$][A-Za-z0-9./_@%=${}+-]*|--?[A-Za-z][A-Za-z0-9./_@%=${}+-]*|[0-9]+[A-Za-z]+");
 
     private static final String TIED = "   # its data is there; 'guest import … --add' lets other nodes take it once it runs";
     private static final Pattern ALLOWED = Pattern.compile("(?m)allowed: \\[(][ \\t]*$|[^\\]]*]" + Pattern.quote(TIED) + ")");

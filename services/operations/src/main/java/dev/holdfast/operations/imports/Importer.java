@@ -1,5 +1,6 @@
 package dev.holdfast.operations.imports;
 
+import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.imports.format.DiskFiles;
 import dev.holdfast.operations.imports.format.DiskImage;
@@ -25,7 +26,7 @@ public final class Importer {
             "vmx", "export the machine as OVF, or import its .vmdk",
             "vbox", "export the machine as OVA ('VBoxManage export NAME -o NAME.ova'), or import its disk",
             "vmcx", "import its .vhdx, and set the rest in the guest's file",
-            "iso", "an ISO image cannot be imported. See infra/examples for a machine that installs from one",
+            "iso", "an ISO image cannot be imported. Install from it with 'holdfast guest create NAME --iso FILE'",
             "qcow", "convert it first: qemu-img convert -f qcow -O qcow2 OLD NEW");
 
     private final Path source;
@@ -52,7 +53,7 @@ public final class Importer {
         if (Files.isDirectory(source)) {
             return DatabaseDraft.of(source, wishes);
         }
-        DiskFiles files = new DiskFiles(wishes.disks());
+        DiskFiles files = new DiskFiles(wishes.disks(), wishes.format(), SearchPath.here());
         ForeignMachine machine = machine(files).requireWhole(source.toString());
         if (!files.unused().isEmpty()) {
             throw Failure.badInput("--disk " + files.unused().getFirst() + ": " + source + " has no disk of that name");
@@ -62,18 +63,23 @@ public final class Importer {
 
     private ForeignMachine machine(DiskFiles files) {
         String extension = ImageFormat.extension(source);
-        if (wishes.format() != null || ImageFormat.isNamedLikeOne(source) || extension.startsWith("avhd")) {
+        if (ImageFormat.isNamedLikeOne(source) || extension.startsWith("avhd")) {
             return diskAlone();
         }
         return switch (extension) {
             case "ova" -> ova();
-            case "ovf" -> OvfFile.read(source.toString(), xml(), OvfFile.beside(source));
+            case "ovf" -> OvfFile.read(source.toString(), xml(), OvfFile.beside(source, files));
             case "conf" -> {
                 RunningSource.refuseProxmox(source);
                 yield ProxmoxFile.read(source, files);
             }
             case "xml" -> described(files);
-            default -> throw unknown(extension);
+            default -> {
+                if (wishes.format() == null || extension.matches("vmx|vbox|vmcx") || PACKED.contains(extension)) {
+                    throw unknown(extension);
+                }
+                yield diskAlone();
+            }
         };
     }
 
@@ -107,7 +113,7 @@ public final class Importer {
                 RunningSource.refuseLibvirt(machine.name);
                 yield machine;
             }
-            case "Envelope" -> OvfFile.read(source.toString(), root, OvfFile.beside(source));
+            case "Envelope" -> OvfFile.read(source.toString(), root, OvfFile.beside(source, files));
             default -> throw Failure.badInput(source + ": its root element is '" + root.name() + "'. "
                     + "It must be 'domain' (from 'virsh dumpxml NAME') or 'Envelope' (OVF)");
         };
@@ -122,7 +128,7 @@ public final class Importer {
         ForeignMachine machine = new ForeignMachine(source.getFileName().toString().replaceFirst("\\.[^.]*$", ""));
         ImageFormat format = wishes.format() == null ? ImageFormat.ofName(source) : wishes.format();
         machine.disks.add(new ForeignMachine.Disk("disk", DiskImage.of(source, format), null));
-        machine.addCard(null, null, false);
+        machine.cards.add(new ForeignMachine.Card("its network card", null, null, null, null));
         return machine;
     }
 

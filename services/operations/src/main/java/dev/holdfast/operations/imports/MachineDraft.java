@@ -1,6 +1,7 @@
 package dev.holdfast.operations.imports;
 
 import dev.holdfast.core.guest.ByteSizeText;
+import dev.holdfast.core.guest.IdentityRules;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
 import dev.holdfast.operations.imports.format.DiskImage;
@@ -8,6 +9,7 @@ import dev.holdfast.operations.imports.format.ForeignMachine;
 import dev.holdfast.operations.imports.format.ImageHeader;
 import dev.holdfast.operations.imports.format.PartitionTable;
 import dev.holdfast.qemu.command.HardwareVirtualization;
+import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Size;
 import java.util.ArrayList;
@@ -15,6 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Makes a guest of a machine from elsewhere. Its disks are looked at, and not copied yet. */
 final class MachineDraft {
@@ -25,11 +31,12 @@ final class MachineDraft {
 
     private final ForeignMachine machine;
     private final Wishes wishes;
-    private final List<String> notes = new ArrayList<>();
+    private final List<String> notes;
 
     private MachineDraft(ForeignMachine machine, Wishes wishes) {
         this.machine = machine;
         this.wishes = wishes;
+        this.notes = machine.notes;
     }
 
     /** @throws Failure if it runs, or one of its disks cannot be used as it is */
@@ -48,12 +55,18 @@ final class MachineDraft {
             parts.add(DiskPart.of(disk.image(), fileName(parts.size())));
         }
         lookAtTable();
+        if (machine.secureBoot && machine.firmware == Firmware.BIOS) {
+            machine.secureBoot = false;
+            machine.leaveOut("Secure Boot", "it has no effect with a BIOS");
+        }
+        notes.add("disks: " + IntStream.range(0, parts.size())
+                .mapToObj(i -> machine.disks.get(i).label() + " becomes " + fileName(i)).collect(Collectors.joining(", ")));
         boolean windows = Boolean.TRUE.equals(machine.windows);
         machine.agent |= wishes.agent();
 
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", wishes.name() == null ? GuestName.of(machine.name) : wishes.name());
-        MachineNetworkDraft network = new MachineNetworkDraft(machine, wishes, windows, notes);
+        MachineNetworkDraft network = new MachineNetworkDraft(machine, wishes, windows);
         fields.put("machine", machineFields(parts, windows, network.cards()));
         if (network.address() != null) {
             fields.put("address", network.address());
@@ -68,10 +81,12 @@ final class MachineDraft {
         String summary = "a machine with %d cpus, %s of memory, %s and %d disk%s: %s, of which %s hold data".formatted(
                 machine.cpus, ByteSizeText.of(machine.memoryBytes), machine.firmware == Firmware.UEFI ? "UEFI" : "BIOS",
                 parts.size(), parts.size() == 1 ? "" : "s", Size.of(size), Size.of(parts.stream().mapToLong(Part::bytes).sum()));
+        parts.addAll(FirmwareState.of(machine));
         return new Draft((String) fields.get("name"), summary, fields, parts, machine.leftOut(), notes);
     }
 
-    private static long checked(DiskImage image) {
+    static long checked(DiskImage image) {
+        RunningSource.refuseOpen(image.file());
         RunningSource.refuseVmware(image);
         ImageHeader.check(image);
         long size = QemuImg.sizeOf(image);
@@ -107,14 +122,10 @@ final class MachineDraft {
         fields.put("memory", ByteSizeText.of(machine.memoryBytes));
         fields.put("cpus", machine.cpus);
         fields.put("firmware", machine.firmware.name().toLowerCase(Locale.ROOT));
+        identity(fields, windows);
         List<Map<String, Object>> disks = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
-            Bus known = machine.disks.get(i).bus();
-            Bus bus = known != null ? known : windows ? Bus.SATA : Bus.VIRTIO;
-            Map<String, Object> disk = new LinkedHashMap<>();
-            disk.put("file", parts.get(i).target());
-            disk.put("bus", bus.name().toLowerCase(Locale.ROOT));
-            disks.add(disk);
+            disks.add(disk(machine.disks.get(i), parts.get(i).target(), windows));
         }
         fields.put("disks", disks);
         fields.put("network", cards);
@@ -126,12 +137,52 @@ final class MachineDraft {
             notes.add("'freeze' is false: Windows records each freeze as a full backup, which breaks differential backups "
                     + "inside. Its replicas are as after a loss of power");
         }
-        fields.put("clock", machine.localTime || windows ? "localtime" : "utc");
+        fields.put("clock", Objects.requireNonNullElse(machine.localTime, windows) ? "localtime" : "utc");
         return fields;
     }
 
+    private void identity(Map<String, Object> fields, boolean windows) {
+        if (windows) {
+            fields.put("os", "windows");
+        }
+        MachineType.of(machine, QemuProgram.typesHere()).ifPresent(type -> fields.put("type", type));
+        if (machine.secureBoot) {
+            fields.put("secureBoot", true);
+        }
+        if (machine.tpm != null) {
+            fields.put("tpm", true);
+        }
+        if (machine.uuid == null) {
+            notes.add("the source names no uuid, so it gets a new one. Licences that are bound to the old one may need activating");
+        }
+        keep(fields, "uuid", machine.uuid, IdentityRules.UUID, "machine");
+        keep(fields, "serial", machine.serial, IdentityRules.MACHINE_SERIAL, "machine");
+    }
+
+    private Map<String, Object> disk(ForeignMachine.Disk had, String file, boolean windows) {
+        Bus bus = had.bus() != null ? had.bus() : windows || had.wwn() != null ? Bus.SATA : Bus.VIRTIO;
+        Map<String, Object> disk = new LinkedHashMap<>();
+        disk.put("file", file);
+        disk.put("bus", bus.name().toLowerCase(Locale.ROOT));
+        keep(disk, "serial", had.serial(), IdentityRules.DISK_SERIAL, had.label());
+        if (had.wwn() != null && bus == Bus.VIRTIO) {
+            machine.leaveOut(had.label(), "its wwn " + had.wwn() + ", which a virtio disk cannot have");
+        } else if (had.wwn() != null) {
+            keep(disk, "wwn", had.wwn().toLowerCase(Locale.ROOT), IdentityRules.WWN, had.label());
+        }
+        return disk;
+    }
+
+    private void keep(Map<String, Object> fields, String key, String value, Pattern allowed, String owner) {
+        if (value != null && allowed.matcher(value).matches()) {
+            fields.put(key, value);
+        } else if (value != null) {
+            machine.leaveOut(owner, "its " + key + " '" + value + "', whose length or characters are not allowed here");
+        }
+    }
+
     private void drivers(boolean windows) {
-        boolean hasOtherBus = machine.disks.stream().anyMatch(disk -> disk.bus() == null);
+        boolean hasOtherBus = machine.disks.stream().anyMatch(disk -> disk.bus() == null && (windows || disk.wwn() == null));
         if (hasOtherBus && windows) {
             notes.add("Windows has no drivers for virtio yet, so its disks are on sata. For faster disks, install the drivers and set "
                     + "'bus: virtio'");
@@ -139,7 +190,7 @@ final class MachineDraft {
             notes.add("its disks are on virtio now, as vda, vdb …. If it cannot find its root file system, set 'bus: sata', boot it and "
                     + "build an initramfs for all hardware (dracut --no-hostonly; MODULES=most for update-initramfs)");
         }
-        notes.add("its network cards keep their MAC addresses but may get other names (ens192 becomes enp0s2). "
+        notes.add("its network cards may get other names: in Linux the first is ens18 on i440fx, and enp0s18 on q35. "
                 + "If you cannot reach it, check its network settings");
     }
 }

@@ -2,11 +2,10 @@ package dev.holdfast.operations.imports;
 
 import dev.holdfast.operations.imports.format.ForeignMachine;
 import dev.holdfast.view.Failure;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,30 +30,34 @@ final class MachineNetworkDraft {
     private final List<Map<String, Object>> cards = new ArrayList<>();
     private final TreeMap<Integer, Integer> forward = new TreeMap<>();
 
-    MachineNetworkDraft(ForeignMachine machine, Wishes wishes, boolean windows, List<String> notes) {
+    MachineNetworkDraft(ForeignMachine machine, Wishes wishes, boolean windows) {
         this.machine = machine;
         this.wishes = wishes;
         this.windows = windows;
-        for (ForeignMachine.Card card : machine.cards) {
-            String bridge = wishes.bridge() != null ? wishes.bridge() : isHere(card.bridge()) ? card.bridge() : null;
-            if (cards.size() == MOST_CARDS) {
-                machine.leaveOut("network", "more than " + MOST_CARDS + " cards");
-            } else if (bridge != null && wishes.forward().isEmpty()) {
-                cards.add(card(card, "bridge", bridge));
-            } else if (forward.isEmpty()) {
-                forwardPorts();
-                cards.add(card(card, "forward", forward));
-                notes.add((card.bridge() == null ? "it is" : "bridge " + card.bridge() + " does not exist here, so it is")
-                        + " reached by forwarded ports, " + forward + " (outside=inside). To give it its own address, use --bridge with "
-                        + "a bridge that all nodes have");
-            } else {
-                machine.leaveOut("network card " + card.mac(), "there is no bridge for it: name one with --bridge");
-            }
-        }
+        BridgeMapping bridges = new BridgeMapping(machine.cards, wishes.bridges());
+        machine.cards.forEach(card -> add(card, bridges.of(card).orElse(null)));
     }
 
-    private static boolean isHere(String bridge) {
-        return bridge != null && !bridge.contains("/") && Files.isDirectory(Path.of("/sys/class/net", bridge, "bridge"));
+    private void add(ForeignMachine.Card card, BridgeMapping.Port port) {
+        if (cards.size() == MOST_CARDS) {
+            machine.leaveOut(card.label(), card.describe() + ". A machine has at most " + MOST_CARDS);
+        } else if (port != null && (wishes.forward().isEmpty() || !forward.isEmpty())) {
+            cards.add(card(card, "bridge", port.bridge()));
+            if (port.vlan() != null) {
+                cards.getLast().put("vlan", port.vlan());
+            }
+        } else if (forward.isEmpty()) {
+            forwardPorts();
+            cards.add(card(card, "forward", forward));
+            machine.notes.add((card.network() == null ? "it is" : card.label() + " is not on network " + card.network() + " here, but")
+                    + " reached by forwarded ports, " + forward + " (outside=inside). To give it its own address, use "
+                    + BridgeMapping.optionFor(card) + (wishes.forward().isEmpty() ? "" : " without --forward"));
+            if (card.vlan() != null) {
+                machine.leaveOut(card.label(), "VLAN " + card.vlan() + ", which needs a bridge");
+            }
+        } else {
+            machine.leaveOut(card.label(), card.describe() + ". It has no bridge here: name one with " + BridgeMapping.optionFor(card));
+        }
     }
 
     private void forwardPorts() {
@@ -69,9 +72,23 @@ final class MachineNetworkDraft {
         fields.put(way, value);
         if (card.mac() != null && card.mac().matches(MAC)) {
             fields.put("mac", card.mac());
+        } else {
+            machine.notes.add(card.label() + " gets a new MAC address: the source has " + (card.mac() == null ? "none" : "the invalid " + card.mac()));
         }
-        fields.put("model", windows && !card.virtio() ? "e1000e" : "virtio");
+        fields.put("model", model(card));
         return fields;
+    }
+
+    private String model(ForeignMachine.Card card) {
+        String had = card.model() == null ? "" : card.model().toLowerCase(Locale.ROOT).replaceFirst("-.*", "");
+        if (had.matches("virtio|e1000e?")) {
+            return had;
+        }
+        String model = windows ? "e1000e" : "virtio";
+        if (!had.isEmpty()) {
+            machine.leaveOut(card.label(), "its model " + card.model() + ". It becomes " + model);
+        }
+        return model;
     }
 
     List<Map<String, Object>> cards() {
@@ -103,12 +120,15 @@ final class MachineNetworkDraft {
             probe.put("kind", "command");
             probe.put("command", List.of(
                     "/bin/sh", "-c", "ssh-keyscan -T 4 -p ${port} ${address} 2>/dev/null | grep -q ."));
+        } else if (inside == SCREEN_OF_WINDOWS) {
+            probe.put("kind", "rdp");
+            machine.notes.add("its probe asks Remote Desktop, which must be switched on in it");
         } else if (forward.isEmpty() && wishes.address() != null) {
             probe.put("kind", "tcp");
         } else {
             throw Failure.badInput("cannot choose a probe for " + machine.name + ". Add --agent if qemu-guest-agent"
                     + " runs in it, " + (forward.isEmpty() ? "or --address with the address configured in it" : "or forward the port of"
-                    + " a web server or of ssh, for example --forward 8080=80"));
+                    + " a web server, ssh or Remote Desktop, for example --forward 8080=80, or use --bridge with --address"));
         }
         probe.put("interval", "5s");
         probe.put("timeout", "5s");

@@ -3,9 +3,13 @@ package dev.holdfast.operations.imports;
 import dev.holdfast.operations.imports.format.DiskImage;
 import dev.holdfast.operations.imports.format.ProxmoxFile;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +24,7 @@ final class RunningSource {
 
     /** @throws Failure if the machine of Proxmox with that number runs here */
     static void refuseProxmox(Path file) {
+        refuseOtherNode(file.toAbsolutePath().normalize());
         ProxmoxFile.vmid(file)
                 .filter(vmid -> lives(Path.of("/run/qemu-server", vmid + ".pid")).isPresent())
                 .ifPresent(vmid -> {
@@ -27,10 +32,57 @@ final class RunningSource {
                 });
     }
 
+    /** Every node of Proxmox sees all configurations, as nodes/NODE/qemu-server/VMID.conf; "local" links to its own folder. */
+    private static void refuseOtherNode(Path file) {
+        Matcher place = Pattern.compile("(.*)/nodes/([^/]+)/qemu-server/[^/]+").matcher(file.toString());
+        if (place.matches() && linked(Path.of(place.group(1), "local")).filter(own -> !own.endsWith(place.group(2))).isPresent()) {
+            throw Failure.badInput("%s belongs to Proxmox's node %s, where it may be running. Shut it down and migrate it here, or import it there"
+                    .formatted(file, place.group(2)));
+        }
+    }
+
+    /** @throws Failure if a process has the file open for writing. Proxmox's QEMU takes no lock that would say so. */
+    static void refuseOpen(Path file) {
+        try {
+            Path real = file.toRealPath();
+            ProcessHandle.allProcesses().map(ProcessHandle::pid).filter(pid -> writes(pid, real)).findFirst().ifPresent(pid -> {
+                throw Failure.failed("%s: a running machine writes to it (process %d, %s): shut the machine down first"
+                        .formatted(file, pid, programOf(pid)));
+            });
+        } catch (IOException unreadable) {
+            throw Failure.badInput(file + ": cannot be read: " + Reason.of(unreadable));
+        }
+    }
+
+    /** The mode of a link in /proc/PID/fd says how its file is open (proc(5)). */
+    private static boolean writes(long pid, Path file) {
+        try (Stream<Path> open = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+            for (Path link : open.filter(each -> linked(each).equals(Optional.of(file))).toList()) {
+                if (Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS).contains(PosixFilePermission.OWNER_WRITE)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException | UncheckedIOException othersOrGone) {
+            return false;
+        }
+    }
+
+    private static Optional<Path> linked(Path link) {
+        try {
+            return Optional.of(Files.readSymbolicLink(link));
+        } catch (IOException othersOrGone) {
+            return Optional.empty();
+        }
+    }
+
     /** @throws Failure if the machine of libvirt with that name runs here */
     static void refuseLibvirt(String name) {
         if (!name.contains("/") && lives(Path.of("/run/libvirt/qemu", name + ".pid")).isPresent()) {
             throw Failure.failed("machine " + name + " is running: shut it down first, with 'virsh shutdown " + name + "'");
+        }
+        if (!name.contains("/") && Files.exists(Path.of("/var/lib/libvirt/qemu/save", name + ".save"))) {
+            throw Failure.failed("machine " + name + " is hibernated, and its saved memory would be lost. Resume it and shut it down first");
         }
     }
 
@@ -70,20 +122,12 @@ final class RunningSource {
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             Path real = folder.toRealPath();
             return processes.filter(process -> process.getFileName().toString().matches("\\d+"))
-                    .filter(process -> isIn(process, real))
+                    .filter(process -> linked(process.resolve("cwd")).filter(place -> place.startsWith(real)).isPresent())
                     .map(process -> Long.parseLong(process.getFileName().toString()))
                     .filter(pid -> programOf(pid).matches("postgres|postmaster|mariadbd|mysqld"))
                     .findFirst();
         } catch (IOException unreadable) {
             return Optional.empty();
-        }
-    }
-
-    private static boolean isIn(Path process, Path folder) {
-        try {
-            return Files.readSymbolicLink(process.resolve("cwd")).startsWith(folder);
-        } catch (IOException othersOrGone) {
-            return false;
         }
     }
 

@@ -185,10 +185,10 @@ class ImporterTest {
 
     @Test
     void aMachineOnABridgeIsAskedHowToFindOutThatItAnswers() {
-        Wishes onBridge = new Wishes(null, null, Map.of(), "br0", Map.of(), null, 0, false);
+        Wishes onBridge = new Wishes(null, null, Map.of(), List.of("br0"), Map.of(), null, 0, false);
         assertRefused(disk, onBridge, "--agent", "--address");
 
-        Draft draft = new Importer(disk, new Wishes("shop", null, Map.of(), "br0", Map.of(), "10.0.0.7", 0, false), SILENT).look();
+        Draft draft = new Importer(disk, new Wishes("shop", null, Map.of(), List.of("br0"), Map.of(), "10.0.0.7", 0, false), SILENT).look();
 
         GuestSpec shop = accepted(draft);
         assertThat(shop.address()).isEqualTo("10.0.0.7");

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -41,6 +42,18 @@ public final class QemuProgram {
 
     static QemuProgram require() throws Lack {
         return find().orElseThrow(() -> new Lack("has no QEMU", MachineProgram.NO_QEMU));
+    }
+
+    /** The versioned types of this host's QEMU, the newest first; none if it has no QEMU that answers. */
+    public static List<String> typesHere() {
+        try {
+            return Pattern.compile("(?m)^(pc-(?:q35|i440fx)-(\\d+)\\.(\\d+)[.\\d]*) ").matcher(require().types()).results()
+                    .sorted(Comparator.comparing(type -> -1000 * Integer.parseInt(type.group(2)) - Integer.parseInt(type.group(3))))
+                    .map(type -> type.group(1))
+                    .toList();
+        } catch (IOException none) {
+            return List.of();
+        }
     }
 
     public Path path() {

@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The TPM of a machine: swtpm, which begins and ends with QEMU, and keeps its state in the volume. */
-final class Tpm {
+public final class Tpm {
     /** In a guest's volume. swtpm replaces a file there as a whole, so no copy holds half of a change. */
-    private static final String FOLDER = "tpm";
+    public static final String FOLDER = "tpm";
+
+    /** What swtpm calls the lasting state in that folder. */
+    public static final String STATE = "tpm2-00.permall";
 
     private static final String PROGRAM = "swtpm";
     /**

@@ -2,11 +2,13 @@ package dev.holdfast.qemu.command;
 
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.host.lookup.Lack;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The firmware of a machine that boots by UEFI.
@@ -14,7 +16,7 @@ import java.util.List;
  * @param code      of this node, only read
  * @param variables of the machine, among them what it boots: in its volume, so that they move with it
  */
-record UefiFiles(Path code, Path variables) {
+public record UefiFiles(Path code, Path variables) {
 
     /** In a guest's volume. */
     private static final String VARIABLES = "uefi-variables.fd";
@@ -38,6 +40,13 @@ record UefiFiles(Path code, Path variables) {
 
     private static List<List<String>> places(MachineSpec machine) {
         return machine.secureBoot() ? SECURE_PLACES : PLACES;
+    }
+
+    /** The name in a volume for variables of that size; empty if this host has only OVMF that needs another size. */
+    public static Optional<String> nameOfVariables(boolean secureBoot, long bytes) {
+        List<Long> sizes = (secureBoot ? SECURE_PLACES : PLACES).stream()
+                .map(place -> new File(place.getLast()).length()).filter(size -> size > 0).toList();
+        return sizes.isEmpty() || sizes.contains(bytes) ? Optional.of(secureBoot ? SECURE_VARIABLES : VARIABLES) : Optional.empty();
     }
 
     static void requireInstalled(MachineSpec machine) throws Lack {

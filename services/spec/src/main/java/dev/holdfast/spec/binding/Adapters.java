@@ -37,6 +37,7 @@ final class Adapters {
             Map.entry("Http.timing", ""),
             Map.entry("Sql.timing", ""),
             Map.entry("Command.timing", ""),
+            Map.entry("Rdp.timing", ""),
             Map.entry("Agent.timing", ""));
 
     private static final Form DAYS = Form.DURATION.readBy(Adapters::days);

@@ -16,16 +16,42 @@ public final class ForeignMachine {
      * @param label what its description calls it
      * @param bus   the one that its system has a driver for already; null if that is no bus of ours
      */
-    public record Disk(String label, DiskImage image, Bus bus) {}
+    public record Disk(String label, DiskImage image, Bus bus, String serial, String wwn) {
+
+        /** One without a serial number or a world wide name. */
+        public Disk(String label, DiskImage image, Bus bus) {
+            this(label, image, bus, null, null);
+        }
+    }
 
     /**
      * A network card.
      *
      * @param mac null if the description names none
-     * @param bridge what it was plugged into; null if that is no bridge
-     * @param virtio whether its system has the driver for virtio already
+     * @param network what the source calls the network that it was plugged into; null if it names none
+     * @param model as the source calls it; null if it does not say
+     * @param vlan null for none
      */
-    public record Card(String mac, String bridge, boolean virtio) {}
+    public record Card(String label, String mac, String network, String model, Integer vlan) {
+
+        public Card {
+            mac = mac == null ? null : mac.toLowerCase(Locale.ROOT).replaceAll("[-:\\s]", "").replaceAll("(..)(?!$)", "$1:");
+        }
+
+        /** For messages: all that a person needs to add it by hand. */
+        public String describe() {
+            return "a network card" + (mac == null ? "" : " with the MAC address " + mac)
+                    + (network == null ? "" : " on network " + network) + (vlan == null ? "" : ", VLAN " + vlan);
+        }
+    }
+
+    /**
+     * What the firmware or the TPM has stored.
+     *
+     * @param image null if it is not at hand
+     * @param remedy how to make it come along; empty if it cannot
+     */
+    public record State(String label, DiskImage image, String remedy) {}
 
     private static final long DEFAULT_MEMORY = 2L << 30;
 
@@ -38,7 +64,18 @@ public final class ForeignMachine {
     public Boolean windows;
     public boolean agent;
     public boolean freeze = true;
-    public boolean localTime;
+    /** Null if nothing says it. */
+    public Boolean localTime;
+    public String uuid;
+    public String serial;
+    /** As QEMU calls it, with or without a version; null if the source is no QEMU. */
+    public String type;
+    public boolean secureBoot;
+    /** Null if it has no TPM. */
+    public State tpm;
+    /** Null if the source names none. */
+    public State uefiVariables;
+    public final List<String> notes = new ArrayList<>();
     public final List<Disk> disks = new ArrayList<>();
     public final List<Card> cards = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
@@ -73,7 +110,19 @@ public final class ForeignMachine {
         return this;
     }
 
-    public void addCard(String mac, String bridge, boolean virtio) {
-        cards.add(new Card(mac == null ? null : mac.strip().toLowerCase(Locale.ROOT).replace('-', ':'), bridge, virtio));
+    void addCard(Card card, boolean pluggedIn) {
+        if (pluggedIn) {
+            cards.add(card);
+        } else {
+            leaveOut(card.label(), card.describe() + ", whose link is down. To plug it in, add it to 'network' in the guest's file");
+        }
+    }
+
+    /** Refuses every architecture but those of PCs. */
+    void requirePc(String architecture) {
+        if (!architecture.matches("(?i)x86([_-]64)?|amd64|i[3-6]86")) {
+            refuse("its architecture is " + architecture + ", and only x86-64 and i686 machines run here. "
+                    + "Install its system anew with 'holdfast guest create'");
+        }
     }
 }

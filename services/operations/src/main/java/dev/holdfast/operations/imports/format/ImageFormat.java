@@ -30,6 +30,14 @@ public enum ImageFormat {
         return driver;
     }
 
+    /** @throws Failure if a description names a format that is not read here */
+    static ImageFormat ofDriver(String disk, String driver) {
+        return Arrays.stream(values())
+                .filter(format -> format.driver.equalsIgnoreCase(driver))
+                .findFirst()
+                .orElseThrow(() -> Failure.badInput("%s has the format %s. Convert it to qcow2 first".formatted(disk, driver)));
+    }
+
     /** Whether a file of that name is an image, as far as its name says. */
     public static boolean isNamedLikeOne(Path file) {
         return Arrays.stream(values()).anyMatch(format -> format.extensions.contains(extension(file)));

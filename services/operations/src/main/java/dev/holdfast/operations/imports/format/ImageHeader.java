@@ -1,5 +1,6 @@
 package dev.holdfast.operations.imports.format;
 
+import dev.holdfast.operations.imports.TextFile;
 import dev.holdfast.view.Failure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -41,6 +42,11 @@ public final class ImageHeader {
         new ImageHeader(image).check();
     }
 
+    /** Whether its first bytes are those of its format. */
+    static boolean fits(DiskImage image) {
+        return new ImageHeader(image).found() == image.format();
+    }
+
     private void check() {
         ImageFormat found = found();
         if (found != image.format()) {
@@ -53,7 +59,14 @@ public final class ImageHeader {
             case QCOW2 -> checkQcow2();
             case VMDK -> checkVmdk();
             case VHD -> checkVhd();
-            case RAW, VHDX, VDI -> { }
+            case RAW -> checkRaw();
+            case VHDX, VDI -> { }
+        }
+    }
+
+    private void checkRaw() {
+        if (head.length < LENGTH && TextFile.decode(head).indexOf(0) < 0) {
+            throw refused("is empty or a text, not a disk. The name of a machine's description must end in .conf, .xml or .ovf");
         }
     }
 

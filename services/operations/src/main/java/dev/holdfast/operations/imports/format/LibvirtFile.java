@@ -1,35 +1,32 @@
 package dev.holdfast.operations.imports.format;
 
-import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineSpec.Firmware;
-import dev.holdfast.view.Failure;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The description of a machine by libvirt, as {@code virsh dumpxml NAME} writes it; see libvirt.org/formatdomain.html. */
 public final class LibvirtFile {
 
-    private static final Map<String, String> DEVICES = Map.of(
-            "hostdev", "a device of its old host, which only that host can pass through",
-            "redirdev", "a USB device redirected from a viewer",
-            "tpm", "its TPM and the keys in it. Turn off BitLocker, or have the recovery key ready",
-            "filesystem", "a folder of its old host",
-            "sound", "a sound card",
-            "smartcard", "a smart card",
-            "shmem", "memory that it shared with its old host");
+    /** Elements that are read, or that only tell libvirt how to manage the machine. */
+    private static final Set<String> NO_LOSS = Set.of(
+            "name", "uuid", "hwuuid", "genid", "metadata", "memory", "currentMemory", "vcpu", "os", "sysinfo", "features", "cpu", "clock",
+            "on_poweroff", "on_reboot", "on_crash", "pm", "devices", "resource", "seclabel", "iothreads");
+    private static final Set<String> NO_LOSS_OF_OS = Set.of("type", "loader", "nvram", "firmware", "boot", "bootmenu", "smbios");
+    private static final Set<String> NO_LOSS_OF_FEATURES = Set.of("acpi", "apic", "pae", "hyperv", "smm", "vmport");
 
-    private final Path file;
     private final Xml domain;
     private final DiskFiles files;
+    private final Values values;
     private final ForeignMachine machine;
 
     private LibvirtFile(Path file, Xml domain, DiskFiles files) {
-        this.file = file;
         this.domain = domain;
         this.files = files;
+        this.values = new Values(file.toString());
         this.machine = new ForeignMachine(domain.textOf("name").orElse("machine"));
     }
 
@@ -39,90 +36,106 @@ public final class LibvirtFile {
     }
 
     private ForeignMachine read() {
-        domain.first("memory").ifPresent(memory -> machine.memoryBytes = number("memory", memory.text())
-                * Units.bytes(memory.attribute("unit").orElse("KiB")).orElseThrow(() -> Failure.badInput("%s: memory unit '%s' is"
-                        .formatted(file, memory.attribute("unit").orElse("")) + " unknown: must be for example KiB, MiB or GiB")));
-        machine.cpus = (int) Math.min(288, domain.textOf("vcpu").map(text -> number("vcpu", text)).orElse(1L));
-        machine.firmware = firmware();
-        machine.localTime = domain.first("clock").flatMap(clock -> clock.attribute("offset")).filter("localtime"::equals).isPresent();
+        size();
+        machine.firmware = Firmware.BIOS;
+        domain.first("os").ifPresent(this::boot);
+        clock();
         machine.windows = domain.within("os")
                 .flatMap(os -> os.attribute("id").stream())
                 .findFirst()
                 .map(id -> id.contains("microsoft"))
-                .orElse(null);
-        machine.agent = domain.within("target")
-                .anyMatch(target -> target.attribute("name").filter("org.qemu.guest_agent.0"::equals).isPresent());
-        domain.first("devices").ifPresent(this::devices);
+                .orElse(domain.first("features", "hyperv").isPresent() ? Boolean.TRUE : null);
+        machine.uuid = domain.textOf("hwuuid").or(() -> domain.textOf("uuid")).map(text -> values.uuid("uuid", text)).orElse(null);
+        domain.all("sysinfo").stream().flatMap(Xml::children).forEach(this::smbios);
+        domain.first("devices").ifPresent(devices -> new LibvirtDevices(devices, values, files, machine).read());
+        domain.first("features").ifPresent(features -> leaveOutRest(machine, "features", features, NO_LOSS_OF_FEATURES));
+        leaveOutRest(machine, "domain", domain, NO_LOSS);
         return machine;
     }
 
-    /** libvirt says it in two ways, and means a BIOS where it says nothing. */
-    private Firmware firmware() {
-        boolean asked = domain.first("os").flatMap(os -> os.attribute("firmware")).filter("efi"::equals).isPresent();
-        boolean loaded = domain.first("os", "loader")
-                .filter(loader -> loader.attribute("type").filter("pflash"::equals).isPresent()
-                        || loader.text().toLowerCase().contains("ovmf"))
-                .isPresent();
-        if (domain.first("os", "nvram").isPresent()) {
-            machine.leaveOut("nvram", "its UEFI variables. It boots from EFI/BOOT/BOOTX64.EFI on its disk");
+    private void size() {
+        domain.first("memory").or(() -> domain.first("currentMemory")).ifPresentOrElse(
+                memory -> machine.memoryBytes = bytes(memory),
+                () -> machine.notes.add("the source does not say how much memory it has. Check 'memory'"));
+        if (domain.first("currentMemory").filter(current -> bytes(current) < machine.memoryBytes).isPresent()) {
+            machine.leaveOut("currentMemory", "memory ballooning. It gets all of its memory");
         }
-        return asked || loaded ? Firmware.UEFI : Firmware.BIOS;
+        machine.cpus = values.cpus("vcpu", domain.attributeOf("vcpu", "current").or(() -> domain.textOf("vcpu")).orElse("1"));
+        domain.textOf("cpu", "model").ifPresent(model ->
+                machine.leaveOut("cpu", "the processor model " + model + ". It gets that of its node, unless you set 'cpu'"));
+        domain.first("cpu").ifPresent(cpu -> leaveOutRest(machine, "cpu", cpu, Set.of("model", "vendor")));
     }
 
-    private void devices(Xml devices) {
-        devices.all("disk").stream().sorted(Comparator.comparingLong(this::bootOrder)).forEach(this::disk);
-        for (Xml card : devices.all("interface")) {
-            machine.addCard(
-                    card.first("mac").flatMap(mac -> mac.attribute("address")).orElse(null),
-                    card.first("source").flatMap(source -> source.attribute("bridge")).orElse(null),
-                    card.first("model").flatMap(model -> model.attribute("type")).filter("virtio"::equals).isPresent());
+    private long bytes(Xml memory) {
+        return values.bytes(memory.name(), memory.text(), memory.attribute("unit").orElse("KiB"));
+    }
+
+    private void clock() {
+        String offset = values.word("clock offset", domain.attributeOf("clock", "offset").orElse("utc"),
+                "utc", "localtime", "timezone", "variable", "absolute");
+        machine.localTime = offset.matches("localtime|timezone") || domain.attributeOf("clock", "basis").equals(Optional.of("localtime"));
+        if (!offset.matches("utc|localtime")) {
+            machine.leaveOut("clock", "its own offset (" + offset + "). It follows the clock of its node");
         }
-        devices.children().filter(device -> DEVICES.containsKey(device.name()))
-                .forEach(device -> machine.leaveOut(device.name(), DEVICES.get(device.name())));
     }
 
-    private long bootOrder(Xml disk) {
-        return disk.first("boot").flatMap(boot -> boot.attribute("order")).map(text -> number("boot order", text)).orElse(1_000L);
-    }
-
-    private void disk(Xml disk) {
-        String label = disk.first("target").flatMap(target -> target.attribute("dev")).orElse("disk");
-        String kind = disk.attribute("device").orElse("disk");
-        Optional<String> source = disk.first("source").flatMap(from -> first(from, "file", "dev", "volume", "name"));
-        if (!kind.equals("disk") && !kind.equals("lun")) {
-            machine.leaveOut(label, "a drive for a " + kind + source.map(disc -> " with " + disc).orElse(""));
-            return;
+    /** libvirt says UEFI in two ways, and means a BIOS where it says nothing. */
+    private void boot(Xml os) {
+        os.attributeOf("type", "arch").ifPresent(machine::requirePc);
+        os.textOf("type").filter(type -> !type.equalsIgnoreCase("hvm")).ifPresent(type -> machine.refuse(
+                "its os type is " + type + ", not hvm, so it does not boot from a disk. Install its system anew with 'holdfast guest create'"));
+        machine.type = os.attributeOf("type", "machine").orElse("pc");
+        boolean asked = values.word("os firmware", os.attribute("firmware").orElse("bios"), "bios", "efi").equals("efi");
+        if (asked || os.first("loader").filter(loader -> loader.has("type", "pflash") || loader.text().matches("(?i).*ovmf.*")).isPresent()) {
+            machine.firmware = Firmware.UEFI;
+            machine.secureBoot = isSecure(os);
+            os.first("nvram").ifPresent(this::uefiVariables);
         }
-        files.find(label, source.orElse("")).ifPresentOrElse(
-                found -> machine.disks.add(new ForeignMachine.Disk(label, DiskImage.of(found, format(disk, found)), bus(disk))),
-                () -> machine.refuse("%s: %s is not a file on this host. Give its path with --disk %s=FILE"
-                        .formatted(label, source.orElse("its disk"), label)));
-    }
-
-    private Bus bus(Xml disk) {
-        String bus = disk.first("target").flatMap(target -> target.attribute("bus")).orElse("");
-        boolean virtioScsi = domain.within("controller")
-                .anyMatch(controller -> controller.attribute("model").filter("virtio-scsi"::equals).isPresent());
-        return bus.equals("virtio") ? Bus.VIRTIO : bus.equals("scsi") && virtioScsi ? Bus.SCSI : null;
-    }
-
-    /** Without a word it is raw for libvirt, whatever is in it. */
-    private ImageFormat format(Xml disk, Path found) {
-        String said = disk.first("driver").flatMap(driver -> driver.attribute("type")).orElse("raw");
-        return List.of(ImageFormat.values()).stream()
-                .filter(format -> format.driver().equals(said))
-                .findFirst()
-                .orElseThrow(() -> Failure.badInput("%s: %s has the format %s. Convert it to qcow2 first".formatted(file, found, said)));
-    }
-
-    private static Optional<String> first(Xml element, String... attributes) {
-        return List.of(attributes).stream().flatMap(name -> element.attribute(name).stream()).findFirst();
-    }
-
-    private long number(String field, String text) {
-        if (!text.matches("[0-9]{1,15}")) {
-            throw Failure.badInput("%s: %s '%s' must be a whole number".formatted(file, field, text));
+        if (os.first("boot").filter(boot -> boot.has("dev", "network")).isPresent()) {
+            machine.leaveOut("boot", "booting from the network");
         }
-        return Long.parseLong(text);
+        leaveOutRest(machine, "os", os, NO_LOSS_OF_OS);
+    }
+
+    /** Firmware that can check signatures does so only with enrolled keys (libvirt.org/kbase/secureboot.html). */
+    private boolean isSecure(Xml os) {
+        return feature(os, "enrolled-keys")
+                .or(() -> os.attributeOf("nvram", "template").map(file -> file.matches(".*([.-]ms[.-]|secboot)[^/]*")))
+                .or(() -> feature(os, "secure-boot"))
+                .or(() -> os.attributeOf("loader", "secure").map(text -> values.flag("loader secure", text)))
+                .orElse(os.textOf("loader").orElse("").contains(".ms."));
+    }
+
+    private Optional<Boolean> feature(Xml os, String name) {
+        return os.within("feature").filter(each -> each.has("name", name)).findFirst()
+                .flatMap(each -> each.attribute("enabled"))
+                .map(text -> values.flag(name, text));
+    }
+
+    private void uefiVariables(Xml nvram) {
+        ImageFormat format = ImageFormat.ofDriver("nvram", nvram.attribute("format").orElse("raw"));
+        Optional<Path> file = files.given("nvram")
+                .or(() -> files.find("nvram", nvram.attributeOf("source", "file").orElse(nvram.text())).filter(Files::isReadable));
+        machine.uefiVariables = new ForeignMachine.State("nvram", file.map(found -> files.image(found, format)).orElse(null), "--disk nvram=FILE");
+    }
+
+    private void smbios(Xml block) {
+        for (Xml entry : block.name().equals("entry") ? List.of(block) : block.all("entry")) {
+            String name = (block.name() + " " + entry.attribute("name").orElse("")).strip();
+            switch (name) {
+                case "system serial" -> machine.serial = entry.text();
+                case "system uuid" -> machine.uuid = values.uuid("sysinfo uuid", entry.text());
+                default -> machine.leaveOut("sysinfo", name);
+            }
+        }
+    }
+
+    /** Names the children that are not among the known ones. */
+    static void leaveOutRest(ForeignMachine machine, String label, Xml parent, Set<String> known) {
+        String rest = parent.children().map(Xml::name).filter(name -> !known.contains(name)).distinct()
+                .map(name -> "<" + name + ">").collect(Collectors.joining(", "));
+        if (!rest.isEmpty()) {
+            machine.leaveOut(label, rest);
+        }
     }
 }

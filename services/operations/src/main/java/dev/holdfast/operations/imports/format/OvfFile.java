@@ -1,13 +1,15 @@
 package dev.holdfast.operations.imports.format;
 
-import dev.holdfast.core.guest.MachineSpec.Firmware;
+import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.view.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,6 +23,9 @@ public final class OvfFile {
     private static final int MEMORY = 4;
     private static final int ETHERNET = 10;
     private static final int DISK = 17;
+    private static final int LOGICAL_DISK = 31;
+    /** Controllers of disks, and the graphics card: every machine here has its own. */
+    private static final Set<Integer> NO_LOSS = Set.of(5, 6, 20, 24);
     private static final Map<Integer, String> DEVICES = Map.of(
             14, "a floppy drive",
             15, "a CD drive",
@@ -35,12 +40,14 @@ public final class OvfFile {
     private final Xml envelope;
     private final Function<String, Optional<DiskImage>> disks;
     private final ForeignMachine machine;
+    private final Values values;
 
     /** @param disks the image by the name that the description has for its file */
     private OvfFile(String name, Xml envelope, Function<String, Optional<DiskImage>> disks) {
         this.name = name;
         this.envelope = envelope;
         this.disks = disks;
+        this.values = new Values(name);
         this.machine = new ForeignMachine(stem(name));
     }
 
@@ -49,11 +56,11 @@ public final class OvfFile {
     }
 
     /** The image of a file beside a description; it has to be in the same folder. */
-    public static Function<String, Optional<DiskImage>> beside(Path file) {
+    public static Function<String, Optional<DiskImage>> beside(Path file, DiskFiles files) {
         return href -> isPlain(href)
                 ? Optional.of(file.toAbsolutePath().resolveSibling(href))
                         .filter(Files::isRegularFile)
-                        .map(found -> DiskImage.of(found, ImageFormat.ofName(found)))
+                        .map(found -> files.image(found, null))
                 : Optional.empty();
     }
 
@@ -68,55 +75,102 @@ public final class OvfFile {
         }
         Xml system = systems.getFirst();
         system.textOf("Name").or(() -> system.attribute("id")).ifPresent(found -> machine.name = found);
-        machine.firmware = firmware(system);
-        machine.windows = system.first("OperatingSystemSection").flatMap(this::isWindows).orElse(null);
-        Xml hardware = system.first("VirtualHardwareSection")
-                .orElseThrow(() -> Failure.badInput(name + ": has no VirtualHardwareSection, so it cannot be imported"));
-        hardware.children().filter(item -> item.name().endsWith("Item")).forEach(this::item);
+        system.first("OperatingSystemSection").ifPresent(this::operatingSystem);
+        OvfExtensions extensions = new OvfExtensions(system, values, machine);
+        extensions.read();
+        List<Xml> items = new OvfItems(envelope, system, machine).chosen();
+        items.forEach(this::item);
+        List<Xml> cards = items.stream().filter(item -> type(item) == ETHERNET).toList();
+        for (int i = 0; i < cards.size(); i++) {
+            Xml card = cards.get(i);
+            extensions.addCard(i, card(card), values.flag("AutomaticAllocation", card.textOf("AutomaticAllocation").orElse("true")));
+        }
+        inBootOrder(items.stream().filter(item -> type(item) == DISK || type(item) == LOGICAL_DISK).toList(), extensions.bootOrder())
+                .forEach(disk -> disk(label(disk), disk, bus(disk, items)));
+        if (items.stream().map(this::type).filter(type -> type == PROCESSOR || type == MEMORY).distinct().count() < 2) {
+            machine.notes.add("the source lacks its memory or its processors. Check 'memory' and 'cpus'");
+        }
+        if (system.all("ProductSection").stream().anyMatch(product -> product.first("Property").isPresent())) {
+            machine.leaveOut("ProductSection", "its properties, such as addresses and passwords. Set them inside the machine");
+        }
         return machine;
     }
 
-    /** VMware: {@code <vmw:Config vmw:key="firmware" vmw:value="efi"/>}; VirtualBox: {@code <Firmware type="EFI"/>}. */
-    private static Firmware firmware(Xml system) {
-        Optional<String> said = system.within("Config")
-                .filter(config -> config.attribute("key").filter("firmware"::equals).isPresent())
-                .flatMap(config -> config.attribute("value").stream())
-                .findFirst()
-                .or(() -> system.within("Firmware").flatMap(firmware -> firmware.attribute("type").stream()).findFirst());
-        return said.map(value -> value.toLowerCase(Locale.ROOT).startsWith("efi") ? Firmware.UEFI : Firmware.BIOS).orElse(null);
+    private void operatingSystem(Xml section) {
+        section.attribute("osType").or(() -> section.textOf("OSType")).or(() -> section.textOf("Description"))
+                .map(type -> type.toLowerCase(Locale.ROOT))
+                .filter(type -> !type.matches("other(guest)?_?(64)?"))
+                .ifPresent(type -> {
+                    machine.windows = type.startsWith("win") || type.contains("windows");
+                    if (type.matches("arm.*|.*(arm32|arm64|aarch64).*")) {
+                        machine.requirePc("ARM (" + type + ")");
+                    }
+                });
     }
 
-    private Optional<Boolean> isWindows(Xml system) {
-        return system.attribute("osType")
-                .or(() -> system.textOf("OSType"))
-                .or(() -> system.textOf("Description"))
-                .map(type -> type.toLowerCase(Locale.ROOT).contains("windows"));
+    private int type(Xml item) {
+        return (int) values.number("ResourceType", item.textOf("ResourceType").orElse("0"));
+    }
+
+    private String label(Xml item) {
+        return item.textOf("ElementName").or(() -> item.textOf("Caption")).orElse("item " + type(item));
+    }
+
+    private static String subtype(Xml item) {
+        return item.textOf("ResourceSubType").orElse("").toLowerCase(Locale.ROOT);
     }
 
     private void item(Xml item) {
-        int type = (int) number("ResourceType", item.textOf("ResourceType").orElse("0"));
-        String label = item.textOf("ElementName").or(() -> item.textOf("Caption")).orElse("item " + type);
-        switch (type) {
-            case PROCESSOR -> machine.cpus = Math.clamp(quantity(item), 1, 288);
-            case MEMORY -> machine.memoryBytes = quantity(item) * Units.bytes(item.textOf("AllocationUnits").orElse("MegaBytes"))
-                    .orElseThrow(() -> Failure.badInput("%s: AllocationUnits '%s' of the memory is unknown: must be for example"
-                            .formatted(name, item.textOf("AllocationUnits").orElse("")) + " 'byte * 2^20'"));
-            case ETHERNET -> machine.addCard(item.textOf("Address").orElse(null), null, false);
-            case DISK -> disk(label, item);
-            default -> Optional.ofNullable(DEVICES.get(type)).ifPresent(what -> machine.leaveOut(label, what));
+        String quantity = item.textOf("VirtualQuantity").orElse("1");
+        switch (type(item)) {
+            case PROCESSOR -> machine.cpus = values.cpus("VirtualQuantity", quantity);
+            // Exporters mean powers of two by KB, MB and GB.
+            case MEMORY -> machine.memoryBytes = values.bytes("memory", quantity,
+                    item.textOf("AllocationUnits").orElse("MB").replaceFirst("(?i)^([kmgt])b$", "$1"));
+            case ETHERNET, DISK, LOGICAL_DISK -> { }
+            default -> {
+                if (subtype(item).contains("tpm")) {
+                    machine.tpm = new ForeignMachine.State(label(item), null, "");
+                } else if (!NO_LOSS.contains(type(item))) {
+                    machine.leaveOut(label(item), DEVICES.getOrDefault(type(item), "a device that has no counterpart here"));
+                }
+            }
         }
     }
 
-    private long quantity(Xml item) {
-        return number("VirtualQuantity", item.textOf("VirtualQuantity").orElse("1"));
+    private ForeignMachine.Card card(Xml item) {
+        return new ForeignMachine.Card(label(item), item.textOf("Address").orElse(null), item.textOf("Connection").orElse(null),
+                item.textOf("ResourceSubType").orElse(null), null);
+    }
+
+    /** Those that are named first; the others by controller, and by their place on it. */
+    private List<Xml> inBootOrder(List<Xml> items, List<String> named) {
+        List<Optional<String>> controllers = items.stream().map(item -> item.textOf("Parent")).distinct().toList();
+        return items.stream()
+                .sorted(Comparator.comparing((Xml item) -> named.indexOf(item.textOf("InstanceID").orElse("")), Integer::compareUnsigned)
+                        .thenComparing(item -> controllers.indexOf(item.textOf("Parent")))
+                        .thenComparing(item -> values.number("AddressOnParent", item.textOf("AddressOnParent").orElse("0"))))
+                .toList();
+    }
+
+    private static MachineDisk.Bus bus(Xml disk, List<Xml> items) {
+        Optional<String> parent = disk.textOf("Parent");
+        String controller = items.stream().filter(item -> parent.isPresent() && item.textOf("InstanceID").equals(parent))
+                .map(OvfFile::subtype).findFirst().orElse("");
+        return controller.contains("ahci") ? MachineDisk.Bus.SATA : controller.matches("virtio.?scsi") ? MachineDisk.Bus.SCSI : null;
     }
 
     /** From {@code ovf:/disk/ID} to the disk, from that to its file, and from that to where it lies. */
-    private void disk(String label, Xml item) {
-        String id = item.textOf("HostResource").orElse("").replaceFirst(".*/", "");
+    private void disk(String label, Xml item, MachineDisk.Bus bus) {
+        String resource = item.textOf("HostResource").orElse("");
+        String id = resource.replaceFirst(".*/", "");
         Optional<Xml> disk = envelope.within("Disk").filter(each -> each.attribute("diskId").filter(id::equals).isPresent()).findFirst();
-        Optional<String> reference = disk.flatMap(each -> each.attribute("fileRef"));
-        if (disk.isEmpty() || reference.isEmpty()) {
+        Optional<String> reference = resource.contains("/file/") ? Optional.of(id) : disk.flatMap(each -> each.attribute("fileRef"));
+        if (disk.flatMap(each -> each.attribute("parentRef")).isPresent()) {
+            machine.refuse(label + ": holds only the changes to another disk. Export the machine without delta disks");
+            return;
+        }
+        if (reference.isEmpty()) {
             machine.leaveOut(label, "an empty disk, or one that is not in the export");
             return;
         }
@@ -130,16 +184,9 @@ public final class OvfFile {
             return;
         }
         disks.apply(href).ifPresentOrElse(
-                image -> machine.disks.add(new ForeignMachine.Disk(label, image, null)),
+                image -> machine.disks.add(new ForeignMachine.Disk(label, image, bus)),
                 () -> machine.refuse("%s: its file '%s' is missing: it must be in the same folder, or in the archive"
                         .formatted(label, href)));
-    }
-
-    private long number(String field, String text) {
-        if (!text.matches("[0-9]{1,12}")) {
-            throw Failure.badInput("%s: %s '%s' must be a whole number".formatted(name, field, text));
-        }
-        return Long.parseLong(text);
     }
 
     private static String stem(String name) {

@@ -58,6 +58,11 @@ public record Xml(Element element) {
         return elements(element.getChildNodes());
     }
 
+    /** Puts the children of another element before its own, where they are found first. */
+    void prepend(Xml other) {
+        other.children().toList().forEach(child -> element.insertBefore(child.element, element.getFirstChild()));
+    }
+
     /** Of that name, at any depth. */
     Stream<Xml> within(String name) {
         return elements(element.getElementsByTagNameNS("*", name));
@@ -74,12 +79,22 @@ public record Xml(Element element) {
 
     /** What stands in it, without the space around it. */
     String text() {
-        return element.getTextContent().strip();
+        return Values.plain(element.getTextContent());
     }
 
     /** The text of a child; empty if there is none, or nothing in it. */
     Optional<String> textOf(String... path) {
         return first(path).map(Xml::text).filter(text -> !text.isEmpty());
+    }
+
+    /** An attribute of a child. */
+    Optional<String> attributeOf(String child, String name) {
+        return first(child).flatMap(found -> found.attribute(name));
+    }
+
+    /** Whether the attribute has that value, in any letter case. */
+    boolean has(String name, String value) {
+        return attribute(name).map(Values::plain).filter(value::equalsIgnoreCase).isPresent();
     }
 
     Optional<String> attribute(String name) {

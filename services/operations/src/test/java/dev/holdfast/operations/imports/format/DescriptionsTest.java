@@ -107,9 +107,9 @@ class DescriptionsTest {
             assertThat(shop.disks).as("the one that boots comes first").extracting(ForeignMachine.Disk::label)
                     .containsExactly("scsi1", "scsi0");
             assertThat(shop.disks).extracting(ForeignMachine.Disk::bus).containsOnly(Bus.SCSI);
-            assertThat(shop.cards).containsExactly(new ForeignMachine.Card("bc:24:11:2a:5e:3c", "vmbr7", true));
+            assertThat(shop.cards).containsExactly(new ForeignMachine.Card("net0", "bc:24:11:2a:5e:3c", "vmbr7", "virtio", 20));
             assertThat(String.join("\n", shop.leftOut())).contains("ide2: the cloud-init drive", "hostpci0: a PCI device",
-                    "tpmstate0: its TPM", "usb0: a USB device", "net0: VLAN 20", "efidisk0");
+                    "usb0: a USB device");
         }
         proxmox(PROXMOX.getBytes(Charset.forName("windows-1252")));
     }
@@ -154,7 +154,7 @@ class DescriptionsTest {
         assertThat(office.disks).as("in the order of boot").containsExactly(
                 new ForeignMachine.Disk("vda", DiskImage.of(Path.of("/dev/pool/a"), ImageFormat.RAW), Bus.VIRTIO),
                 new ForeignMachine.Disk("vdb", DiskImage.of(Path.of("/disks/b.qcow2"), ImageFormat.QCOW2), Bus.VIRTIO));
-        assertThat(office.cards).containsExactly(new ForeignMachine.Card("52:54:00:aa:bb:cc", "br9", true));
+        assertThat(office.cards).containsExactly(new ForeignMachine.Card("interface 1", "52:54:00:aa:bb:cc", "br9", "virtio", null));
         assertThat(office.leftOut()).hasSize(2);
     }
 
