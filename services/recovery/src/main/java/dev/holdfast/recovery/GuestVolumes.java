@@ -5,6 +5,8 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Map;
 import java.util.Optional;
 
 /** The live volumes of this node, as starts find them. A guest is named by its storage name here. */
@@ -53,4 +55,7 @@ public interface GuestVolumes {
 
     /** A new guest runs: from now on what is in its volume is its data, and never that of another new one. */
     void started(String guest) throws IOException;
+
+    /** A machine writes no more; these are the blocks of a disk that it wrote since each mark. */
+    default void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {}
 }

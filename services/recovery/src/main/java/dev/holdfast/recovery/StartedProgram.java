@@ -49,9 +49,10 @@ public interface StartedProgram extends AutoCloseable {
      * @param memory that a virtual machine waits for; null for none
      */
     static StartedProgram of(StartGuest start, NodeFacts node, InputStream memory) {
+        MachineSockets sockets = MachineSockets.of(node.run(), start.guest());
         return start.spec().machine() == null
                 ? new Plain()
-                : new MachineRun(start.guest(), MachineSockets.of(node.run(), start.guest()), memory);
+                : new MachineRun(start.guest(), sockets, memory, new LastWrites(start, sockets, node.volumes()));
     }
 
     /** One that takes SIGTERM as the wish that it is. */

@@ -33,6 +33,9 @@ final class OwnedGuest implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedGuest.class);
     private static final Duration LOOK = Duration.ofMillis(200);
+    /** A machine that brings its memory writes soon after its start, and its disks must be tracked by then. */
+    private static final Duration QUICK_LOOK = Duration.ofMillis(20);
+    private static final int QUICK_LOOKS = 500;
 
     /** Longer than a storage takes for a snapshot that nobody waits for. */
     private static final Duration WITHOUT_PAUSE = Duration.ofHours(1);
@@ -130,14 +133,26 @@ final class OwnedGuest implements AutoCloseable {
     }
 
     private boolean awaitRunning() throws InterruptedException {
-        while (!closedWithin(LOOK)) {
+        long looks = 0;
+        while (!closedWithin(start.spec().machine() == null || ++looks > QUICK_LOOKS ? LOOK : QUICK_LOOK)) {
             if (process.state() == State.RUN) {
+                trackDisks();
                 process.takeUp();
                 beginPlan();
                 return true;
             }
         }
         return false;
+    }
+
+    private void trackDisks() {
+        try {
+            if (process.disks() != null) {
+                driver.machineStarted(volume(), process.disks());
+            }
+        } catch (IOException | RuntimeException failed) {
+            LOG.info("the first snapshot of {} reads its disks whole: {}", start.guest(), Failure.describe(failed));
+        }
     }
 
     private synchronized boolean closedWithin(Duration atMost) throws InterruptedException {

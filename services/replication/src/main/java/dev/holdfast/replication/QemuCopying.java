@@ -1,10 +1,11 @@
 package dev.holdfast.replication;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
+import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QemuMessage;
 import dev.holdfast.storage.volume.RunningDisks;
+import dev.holdfast.storage.volume.TrackedDisks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,18 +15,18 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 
 /**
  * One copy of a machine's disks by QEMU (backup jobs and dirty bitmaps: docs/interop/bitmaps.rst of QEMU). All begin in one
  * transaction, together with a bitmap for each disk that notes what is written from then on. The bitmap bears the name of the
  * snapshot, so that it counts only if that snapshot was stored: nothing has to be remembered here, and a service that ends at
- * any moment leaves nothing that could be mistaken. With QEMU its bitmaps end too, and the next copy is of the whole disk.
+ * any moment leaves nothing that could be mistaken. With QEMU its bitmaps end too.
  */
 final class QemuCopying implements RunningDisks.Copying {
 
     /** Begins the names of jobs, nodes and bitmaps that are ours. */
     private static final String OURS = "holdfast-";
-    private static final int GRANULARITY = 64 * 1024;
 
     /** Of any disk: the memory of an image does not depend on it. */
     private static final long LARGEST_DISK = 64L << 40;
@@ -41,25 +42,28 @@ final class QemuCopying implements RunningDisks.Copying {
 
     private final MonitorDialog qemu;
     private final Map<String, String> devices;
-    private final String base;
+    /** The mark from which on a disk is copied, by its file. */
+    private final UnaryOperator<String> since;
     private final PauseLog pauses;
     private final List<String> backups = new ArrayList<>();
 
-    private QemuCopying(MonitorDialog qemu, Map<String, String> devices, Snapshot base, PauseLog pauses) {
+    private QemuCopying(MonitorDialog qemu, Map<String, String> devices, UnaryOperator<String> since, PauseLog pauses) {
         this.pauses = pauses;
         this.qemu = qemu;
         this.devices = devices;
-        this.base = base == null ? "-" : mark(base.epoch(), base.sequence());
+        this.since = since;
     }
 
     /** @param devices QEMU's name of each disk, by its file */
-    static QemuCopying begin(MonitorDialog qemu, Map<String, String> devices, Snapshot base, PauseLog pauses)
+    static QemuCopying begin(MonitorDialog qemu, Map<String, String> devices, UnaryOperator<String> since, PauseLog pauses)
             throws IOException {
-        QemuCopying copying = new QemuCopying(qemu, devices, base, pauses);
+        QemuCopying copying = new QemuCopying(qemu, devices, since, pauses);
         try {
             copying.tidy();
             copying.requireDisks();
-            copying.forgetOtherBitmaps();
+            for (String file : devices.keySet()) {
+                copying.bitmaps(file).keepOnly(since.apply(file));
+            }
             return copying;
         } catch (IOException | RuntimeException failed) {
             qemu.close();
@@ -67,12 +71,8 @@ final class QemuCopying implements RunningDisks.Copying {
         }
     }
 
-    private static String mark(long epoch, long sequence) {
-        return epoch + "-" + sequence;
-    }
-
-    private static String bitmap(String device, String mark) {
-        return OURS + device + "-" + mark;
+    private DirtyBitmaps bitmaps(String file) {
+        return new DirtyBitmaps(qemu, devices.get(file));
     }
 
     private String status() throws IOException {
@@ -91,11 +91,16 @@ final class QemuCopying implements RunningDisks.Copying {
         }
     }
 
+    /** While a job runs, its filter stands in for the drive and hides the drive's bitmaps. */
+    static void endLeftJobs(MonitorDialog qemu) throws IOException {
+        new QemuCopying(qemu, Map.of(), null, null).endJobs();
+    }
+
     /** Ends the jobs of ours that are there, and closes their images. */
     private void tidy() throws IOException {
         endJobs();
         for (String device : devices.values()) {
-            tell("blockdev-del", node(device));
+            qemu.tell("blockdev-del", node(device));
         }
     }
 
@@ -108,21 +113,12 @@ final class QemuCopying implements RunningDisks.Copying {
         for (List<QemuMessage> jobs = jobs(); !jobs.isEmpty(); jobs = jobs()) {
             for (QemuMessage job : jobs) {
                 String id = "{\"id\":%s}".formatted(MonitorDialog.quoted(job.text("id").orElseThrow()));
-                tell(isConcluded(job) ? "job-dismiss" : "job-cancel", id);
+                qemu.tell(isConcluded(job) ? "job-dismiss" : "job-cancel", id);
             }
             if (System.nanoTime() > end) {
                 throw new IOException("QEMU has not finished an earlier copy of the disks");
             }
             LockSupport.parkNanos(LOOK.toNanos());
-        }
-    }
-
-    /** For what may have happened by itself meanwhile. */
-    private void tell(String command, String arguments) throws IOException {
-        try {
-            qemu.ask(command, arguments);
-        } catch (MonitorDialog.Refused notAnyMore) {
-            // Or it is found again at the next look.
         }
     }
 
@@ -136,30 +132,10 @@ final class QemuCopying implements RunningDisks.Copying {
         return job.text("status").orElse("").equals("concluded");
     }
 
-    private List<QemuMessage> bitmaps() throws IOException {
-        return qemu.ask("query-block", "{}").innermost().stream()
-                .filter(bitmap -> bitmap.text("name").orElse("").startsWith(OURS))
-                .toList();
-    }
-
-    private void forgetOtherBitmaps() throws IOException {
-        for (QemuMessage bitmap : bitmaps()) {
-            String name = bitmap.text("name").orElseThrow();
-            String device = name.substring(OURS.length()).replaceFirst("-.*", "");
-            if (!name.equals(bitmap(device, base))) {
-                tell("block-dirty-bitmap-remove", "{\"node\":\"%s\",\"name\":\"%s\"}".formatted(device, name));
-            }
-        }
-    }
-
     @Override
     public OptionalLong written(String file) throws IOException {
-        String name = bitmap(devices.get(file), base);
-        return bitmaps().stream()
-                .filter(bitmap -> bitmap.text("name").orElseThrow().equals(name))
-                .findFirst()
-                .map(bitmap -> bitmap.number("count"))
-                .orElse(OptionalLong.empty());
+        Long bytes = bitmaps(file).written().get(since.apply(file));
+        return bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes);
     }
 
     @Override
@@ -172,7 +148,7 @@ final class QemuCopying implements RunningDisks.Copying {
                 OURS + device, MonitorDialog.quoted(image.toString()), LARGEST_DISK));
         String extent = whole
                 ? "\"sync\":\"full\""
-                : "\"sync\":\"bitmap\",\"bitmap-mode\":\"never\",\"bitmap\":\"%s\"".formatted(bitmap(device, base));
+                : "\"sync\":\"bitmap\",\"bitmap-mode\":\"never\",\"bitmap\":\"%s\"".formatted(bitmaps(file).name(since.apply(file)));
         backups.add("""
                 {"type":"blockdev-backup","data":{"job-id":"%s","device":"%s","target":"%1$s","auto-dismiss":false,%s}}"""
                 .formatted(OURS + device, device, extent));
@@ -182,10 +158,7 @@ final class QemuCopying implements RunningDisks.Copying {
     public void begin(long epoch, long sequence) throws IOException {
         requireDisks();
         List<String> actions = new ArrayList<>();
-        for (String device : devices.values()) {
-            actions.add("{\"type\":\"block-dirty-bitmap-add\",\"data\":{\"node\":\"%s\",\"name\":\"%s\",\"granularity\":%d}}"
-                    .formatted(device, bitmap(device, mark(epoch, sequence)), GRANULARITY));
-        }
+        devices.keySet().forEach(file -> actions.add(bitmaps(file).adding(TrackedDisks.markOf(epoch, sequence))));
         actions.addAll(backups);
         qemu.ask("transaction", "{\"actions\":[" + String.join(",", actions) + "]}");
     }

@@ -4,9 +4,10 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
+import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
-import dev.holdfast.storage.volume.RunningDisks;
+import dev.holdfast.storage.volume.TrackedDisks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +16,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 
 /** The disks of a virtual machine, as QEMU copies them. */
-final class QemuDisks implements RunningDisks {
+final class QemuDisks implements TrackedDisks {
 
     /** A transaction waits for what the disks are doing, and the machine's file systems may be held meanwhile. */
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
+    private static final Duration LISTENS_WITHIN = Duration.ofSeconds(3);
+    private static final Duration LOOK = Duration.ofMillis(10);
 
     private final Path socket;
     private final PauseLog pauses;
@@ -44,9 +50,37 @@ final class QemuDisks implements RunningDisks {
     }
 
     @Override
-    public Optional<Copying> open(Snapshot base) throws IOException {
+    public Set<String> marks(String file) throws IOException {
+        try (MonitorDialog qemu = connect()) {
+            QemuCopying.endLeftJobs(qemu);
+            return new DirtyBitmaps(qemu, devices.get(file)).written().keySet();
+        }
+    }
+
+    @Override
+    public String mark(String file) throws IOException {
+        String mark = UUID.randomUUID().toString();
+        try (MonitorDialog qemu = connect()) {
+            DirtyBitmaps bitmaps = new DirtyBitmaps(qemu, devices.get(file));
+            qemu.ask("transaction", "{\"actions\":[" + bitmaps.adding(mark) + "]}");
+            bitmaps.keepOnly(mark);
+        }
+        return mark;
+    }
+
+    /** A QEMU that has just been started has no socket yet. */
+    private MonitorDialog connect() throws IOException {
+        for (long begun = System.nanoTime(); !Files.exists(socket) && System.nanoTime() - begun < LISTENS_WITHIN.toNanos(); ) {
+            LockSupport.parkNanos(LOOK.toNanos());
+        }
+        return new MonitorDialog(socket, ANSWERS_WITHIN);
+    }
+
+    @Override
+    public Optional<Copying> open(Snapshot base, Map<String, String> since) throws IOException {
+        String ofBase = base == null ? "-" : TrackedDisks.markOf(base.epoch(), base.sequence());
         return Files.exists(socket)
-                ? Optional.of(QemuCopying.begin(new MonitorDialog(socket, ANSWERS_WITHIN), devices, base, pauses))
+                ? Optional.of(QemuCopying.begin(connect(), devices, file -> since.getOrDefault(file, ofBase), pauses))
                 : Optional.empty();
     }
 }

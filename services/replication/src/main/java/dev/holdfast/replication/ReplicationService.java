@@ -32,6 +32,7 @@ import dev.holdfast.replication.transfer.ReceiveEvent;
 import dev.holdfast.replication.transfer.ReplicaServer;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.promotion.ReplicaFloors;
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -236,6 +238,19 @@ public final class ReplicationService implements AutoCloseable {
         reports.file(new ReplicaReport.Replicated(
                 stored.hello().guest(), node, incarnation, stored.snapshot().snapshot(), stored.bytes(), stored.took(),
                 stored.base().orElse(null)));
+        try {
+            worker(stored.hello().volume()).execute(() -> standBy(stored.hello().volume()));
+        } catch (RejectedExecutionException closed) {
+            // The next replica does it, or the promotion.
+        }
+    }
+
+    private void standBy(String volume) {
+        try {
+            driver.standBy(volume);
+        } catch (IOException failed) {
+            LOG.warn("a failover of {} to this node has to copy its disks first: {}", volume, Failure.describe(failed));
+        }
     }
 
     /** That of its last start, or of its specification if that start was too long ago; while it is not known, all copies stay. */

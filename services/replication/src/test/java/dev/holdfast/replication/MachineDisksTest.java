@@ -8,8 +8,10 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.guard.client.PauseLog;
+import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
@@ -22,9 +24,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +150,63 @@ class MachineDisksTest {
     }
 
     @Test
+    void forOlderNodesTheyAreCopiedAsFilesAndLaterAsImages() throws Exception {
+        AtomicBoolean upgraded = new AtomicBoolean();
+        store = Store.of(store.folder, ((DirectoryDriver) store.driver).withImagesOnce(upgraded::get));
+        write(0, "write -P 7 2M 1M");
+        taken(1);
+        write(0, "write -P 8 3M 4k");
+        assertIsWhole(taken(2));
+        assertThat(store.guestFolder().resolve("images")).doesNotExist();
+
+        upgraded.set(true);
+        write(0, "write -P 9 4M 4k");
+        assertIsWhole(taken(3));
+        assertThat(store.guestFolder().resolve("images")).exists();
+    }
+
+    @Test
+    void afterAnOrderlyRestartOnlyWhatWasWrittenIsRead() throws Exception {
+        write(0, "write -P 7 2M 4M");
+        taken(1);
+        write(0, "write -P 8 3M 4k");
+        write(0, "discard 4M 1M");
+        stopInOrder();
+        // A reading of the whole disk would find this block too.
+        Path disk = store.live().resolve("system.raw");
+        FileTime stopped = Files.getLastModifiedTime(disk);
+        Files.setLastModifiedTime(Files.write(disk, new byte[] {1}, StandardOpenOption.WRITE), stopped);
+        start();
+        store.driver.machineStarted(Store.GUEST, disks());
+        write(0, "write -P 9 9M 4k");
+
+        SnapshotOutcome.Taken second = taken(2);
+
+        assertThat(second.changedBytes()).hasValue(2 * 64 * 1024);
+        Files.write(disk, new byte[1], StandardOpenOption.WRITE);
+        assertIsWhole(second);
+    }
+
+    @Test
+    void aWriteBeforeTheMarkOrAfterTheLastSnapshotIsNotMissed() throws Exception {
+        taken(1);
+        stopInOrder();
+        start();
+        write(0, "write -P 9 9M 4k");
+        store.driver.machineStarted(Store.GUEST, disks());
+        assertIsWhole(taken(2));
+
+        write(0, "write -P 5 63M 1M");
+        stopInOrder();
+        assertIsWhole((SnapshotOutcome.Taken) store.trySnapshot(1, 3));
+    }
+
+    private void stopInOrder() throws IOException {
+        store.driver.machineStopped(Store.GUEST, "system.raw", new DirtyBitmaps(machine, "disk0").read(sockets.bitmaps()));
+        end();
+    }
+
+    @Test
     void aDiskGrowsWhileItIsOpenAndNeverShrinksAndTheCopiesFollow() throws Exception {
         write(0, "write -P 7 4M 1M");
         StoredSnapshot first = taken(1).snapshot();
@@ -249,17 +311,13 @@ class MachineDisksTest {
     }
 
     private SnapshotOutcome.Taken taken(int sequence) {
-        MachineSpec spec = MachineSpec.builder()
-                .set(MachineSpec::memoryBytes, 160L * MIB)
-                .set(MachineSpec::cpu, "max")
-                .set(MachineSpec::disks, List.of(disk("system.raw", MachineDisk.Kind.DISK), disk("/srv/some.iso", MachineDisk.Kind.CDROM),
-                        disk("data.raw", MachineDisk.Kind.DISK)))
-                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
-                .build();
-        SnapshotOutcome outcome = store.driver.snapshot(
-                store.request(1, sequence, pause, new QemuDisks(spec, sockets, new PauseLog(folder, "vm", 1))));
+        SnapshotOutcome outcome = store.driver.snapshot(store.request(1, sequence, pause, disks()));
         assertThat(outcome).isInstanceOf(SnapshotOutcome.Taken.class);
         return (SnapshotOutcome.Taken) outcome;
+    }
+
+    private QemuDisks disks() {
+        return new QemuDisks(guest(null, null).machine(), sockets, new PauseLog(folder, "vm", 1));
     }
 
     private static MachineDisk disk(String file, MachineDisk.Kind kind) {

@@ -8,6 +8,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.storage.volume.RunningDisks.Copying;
+import dev.holdfast.storage.volume.TrackedDisks;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -105,7 +106,8 @@ class QemuCopyingTest {
 
     private Copying open() throws IOException {
         return QemuCopying.begin(
-                new MonitorDialog(folder.resolve("qmp"), Duration.ofSeconds(20)), Map.of("system.raw", "disk0"), BASE,
+                new MonitorDialog(folder.resolve("qmp"), Duration.ofSeconds(20)), Map.of("system.raw", "disk0"),
+                _ -> TrackedDisks.markOf(BASE.epoch(), BASE.sequence()),
                 new PauseLog(folder, "vm", 1));
     }
 

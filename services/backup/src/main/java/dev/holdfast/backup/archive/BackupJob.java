@@ -216,19 +216,22 @@ final class BackupJob {
         for (Map.Entry<String, Path> each : new TreeMap<>(source.devices()).entrySet()) {
             String file = imageName(each.getKey());
             try (FileChannel device = FileChannel.open(each.getValue())) {
-                long length = device.size();
-                long[] data = new long[1];
-                Summary summary = repository.backupStream(
-                        file,
-                        flags(Tags.DEVICE),
-                        length,
-                        out -> data[0] = copy(Channels.newInputStream(device), length, out),
-                        progress);
-                addedByDevices += summary.added();
-                devices.add(new Device(file, summary.id(), length, data[0]));
+                devices.add(store(file, device.size(), Channels.newInputStream(device)));
+            }
+        }
+        for (ReadableSnapshot.Disk image : source.images()) {
+            try (InputStream content = image.content().get()) {
+                devices.add(store(image.name(), image.bytes(), content));
             }
         }
         return devices;
+    }
+
+    private Device store(String file, long length, InputStream content) throws BackupException, InterruptedException {
+        long[] data = new long[1];
+        Summary summary = repository.backupStream(file, flags(Tags.DEVICE), length, out -> data[0] = copy(content, length, out), progress);
+        addedByDevices += summary.added();
+        return new Device(file, summary.id(), length, data[0]);
     }
 
     /** One that no file of the guest has: the image from an earlier restore may still lie there. */

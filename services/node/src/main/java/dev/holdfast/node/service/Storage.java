@@ -20,7 +20,9 @@ import dev.holdfast.storage.zfs.ZfsDriver;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Where this node keeps the volumes of guests: for its replication, and for starts. */
@@ -32,6 +34,8 @@ final class Storage implements GuestVolumes {
      * runs such a release: 'schemas register' asks them all.
      */
     private static final int COMPLETE_COPIES = 2;
+    /** The same for disks as images. */
+    private static final int IMAGES = 5;
 
     private final VolumeDriver driver;
     private final VolumeKind kept;
@@ -47,13 +51,22 @@ final class Storage implements GuestVolumes {
                 : VolumeKind.DIRECTORY;
         driver = dataset.isPresent()
                 ? ZfsDriver.open(new ZfsDriver.Config(dataset.get(), folder.volumes(), config.node()))
-                : DirectoryDriver.open(folder.volumes(), Steps.NONE, () -> copiesAreComplete(schemas));
+                : DirectoryDriver.open(folder.volumes(), Steps.NONE, () -> copiesAreComplete(schemas))
+                        .withImagesOnce(() -> isInForce(schemas, IMAGES));
     }
 
     /** Whether the other nodes can read more of a copy than the first release kept. */
     static boolean copiesAreComplete(SchemaIds schemas) {
-        return schemas.areKnown()
-                && schemas.inForce(TopicCatalogue.GUEST_SPECS.subject()).version() >= COMPLETE_COPIES;
+        return isInForce(schemas, COMPLETE_COPIES);
+    }
+
+    private static boolean isInForce(SchemaIds schemas, int version) {
+        return schemas.areKnown() && schemas.inForce(TopicCatalogue.GUEST_SPECS.subject()).version() >= version;
+    }
+
+    @Override
+    public void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {
+        driver.machineStopped(guest, disk, written);
     }
 
     VolumeDriver driver() {
@@ -91,7 +104,7 @@ final class Storage implements GuestVolumes {
             }
             long free = volumes.toFile().getUsableSpace();
             // What is half empty has room for a copy of anything: no manifest needs to be read.
-            return free < volumes.toFile().getTotalSpace() / 2 && free < driver.newest(guest).map(StoredSnapshot::bytes).orElse(0L);
+            return free < volumes.toFile().getTotalSpace() / 2 && free < driver.roomToPromote(guest);
         } catch (IOException unknown) {
             return false;
         }

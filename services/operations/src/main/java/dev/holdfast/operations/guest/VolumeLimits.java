@@ -5,10 +5,12 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.storage.directory.DirectoryDriver;
+import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -41,14 +43,13 @@ public record VolumeLimits(boolean directories, boolean reflinks) {
         if (!directories) {
             return Optional.empty();
         }
+        if (guest.machine() != null) {
+            return diskWarning(guest, bytes);
+        }
         if (bytes > DirectoryDriver.USUAL_MOST_DATA) {
-            return Optional.of("%s has %s of data. %s %s".formatted(guest.name(), Size.of(bytes), sizeLimit(), USE_ZFS));
+            return Optional.of("%s has %s of data, and will be unprotected. %s %s".formatted(guest.name(), Size.of(bytes), sizeLimit(), USE_ZFS));
         }
-        if (disks(guest) > DirectoryDriver.USUAL_MOST_DATA) {
-            return Optional.of("the disks of %s can grow to %s. %s %s"
-                    .formatted(guest.name(), Size.of(disks(guest)), sizeLimit(), USE_ZFS));
-        }
-        return isReadInPause(guest) && bytes > readInPause(guest)
+        return !reflinks && bytes > readInPause(guest)
                 ? Optional.of("%s has %s of data. %s Raise it (2s at most), or use ZFS, XFS or btrfs."
                         .formatted(guest.name(), Size.of(bytes), pauseLimit(guest)))
                 : Optional.empty();
@@ -56,8 +57,8 @@ public record VolumeLimits(boolean directories, boolean reflinks) {
 
     /** The limits alone, for a guest that may grow. */
     public Optional<String> note(GuestSpec guest) {
-        return directories
-                ? Optional.of(sizeLimit() + (isReadInPause(guest) ? " " + pauseLimit(guest) : "") + " Larger guests need ZFS.")
+        return directories && guest.machine() == null
+                ? Optional.of(sizeLimit() + (reflinks ? "" : " " + pauseLimit(guest)) + " Larger guests need ZFS.")
                 : Optional.empty();
     }
 
@@ -71,18 +72,20 @@ public record VolumeLimits(boolean directories, boolean reflinks) {
                 .formatted(Size.of(readInPause(guest)), DurationText.of(guest.replication().maxPause()));
     }
 
-    /** QEMU copies the disks of a machine while it runs. */
-    private boolean isReadInPause(GuestSpec guest) {
-        return !reflinks && guest.machine() == null;
-    }
-
     private static long readInPause(GuestSpec guest) {
         return READ_PER_SECOND * guest.replication().maxPause().toMillis() / 1000;
     }
 
-    private static long disks(GuestSpec guest) {
-        return guest.machine() == null
-                ? 0
-                : guest.machine().disks().stream().map(MachineDisk::sizeBytes).filter(Objects::nonNull).reduce(0L, Long::sum);
+    /** Only a disk that cannot be kept as an image counts against the limit. */
+    private static Optional<String> diskWarning(GuestSpec guest, long bytes) {
+        List<MachineDisk> limited = guest.machine().disks().stream()
+                .filter(disk -> disk.kind() == MachineDisk.Kind.DISK && !Image.isName(Path.of(disk.file()).normalize().toString()))
+                .toList();
+        long most = limited.stream().mapToLong(disk -> Objects.requireNonNullElse(disk.sizeBytes(), bytes)).sum();
+        return most <= DirectoryDriver.USUAL_MOST_DATA
+                ? Optional.empty()
+                : Optional.of(("%s will be unprotected once '%s' holds more than %s. A disk has no such limit if it is in no subfolder, "
+                        + "and its name has only letters, digits and . _ + -")
+                        .formatted(guest.name(), limited.getFirst().file(), Size.of(DirectoryDriver.USUAL_MOST_DATA)));
     }
 }

@@ -25,11 +25,11 @@ class VolumeLimitsTest {
     }
 
     @Test
-    void aMachineIsJudgedByWhatItsDisksCanHold() {
-        String machine = "machine: {memory: 1GiB, network: [{forward: {9000: 80}}], disks: [{file: system.raw, size: %s}]}";
+    void onlyADiskInASubfolderHasALimit() {
+        String machine = "machine: {memory: 1GiB, network: [{forward: {9000: 80}}], disks: [{file: %s, size: 1TiB}]}";
 
-        assertThat(EXT4.warning(spec(machine.formatted("20GiB")), 0)).get().asString().contains("can grow to 20 GiB", "ZFS");
-        assertThat(EXT4.warning(spec(machine.formatted("4GiB")), 3 * GIB)).isEmpty();
+        assertThat(EXT4.warning(spec(machine.formatted("disks/system.raw")), 0)).get().asString().contains("unprotected", "subfolder");
+        assertThat(EXT4.warning(spec(machine.formatted("system.raw")), 300 * GIB)).isEmpty();
     }
 
     @Test

@@ -75,4 +75,9 @@ public record MachineSockets(Path folder) {
     public boolean fit() {
         return serial().toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_PATH;
     }
+
+    /** Where QEMU gives out its dirty bitmaps before it ends. */
+    public Path bitmaps() {
+        return folder.resolve("nbd");
+    }
 }

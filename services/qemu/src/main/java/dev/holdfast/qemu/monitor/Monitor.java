@@ -93,6 +93,11 @@ public final class Monitor implements Closeable {
         qemu.write("{\"execute\":\"announce-self\",\"arguments\":{\"initial\":50,\"max\":550,\"rounds\":5,\"step\":100}}");
     }
 
+    /** QEMU then stays when its system has shut down, until it is told to quit. */
+    public void stayAfterShutdown() throws IOException {
+        qemu.write("{\"execute\":\"set-action\",\"arguments\":{\"shutdown\":\"pause\"}}");
+    }
+
     @Override
     public void close() throws IOException {
         qemu.close();

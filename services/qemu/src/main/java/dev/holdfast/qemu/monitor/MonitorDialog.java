@@ -86,6 +86,15 @@ public final class MonitorDialog implements Closeable {
         return answer;
     }
 
+    /** For what may have happened already: a refusal does not count. */
+    public void tell(String command, String arguments) throws IOException {
+        try {
+            ask(command, arguments);
+        } catch (Refused notAnyMore) {
+            // Or it is found again at the next look.
+        }
+    }
+
     /** QEMU's reason for not doing what it was asked for. */
     public static final class Refused extends IOException {
         private Refused(String reason) {

@@ -60,6 +60,16 @@ public final class QemuMessage {
         return innermost(tree).map(each -> new QemuMessage(each.toString(), each)).toList();
     }
 
+    /** The items of an answer that is a list. */
+    public List<QemuMessage> items() {
+        return tree.path("return").valueStream().map(each -> new QemuMessage(each.toString(), each)).toList();
+    }
+
+    /** The text at that JSON pointer. */
+    public Optional<String> textAt(String pointer) {
+        return Optional.ofNullable(tree.at(pointer).textValue());
+    }
+
     private static Stream<JsonNode> innermost(JsonNode node) {
         List<JsonNode> inside = node.valueStream().flatMap(QemuMessage::innermost).toList();
         return inside.isEmpty() && node.isObject() ? Stream.of(node) : inside.stream();

@@ -63,6 +63,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread follower;
     private final InputStream memory;
+    private final Runnable beforeEnd;
     /** What became of saving its memory: the last status of QEMU's, or why it refused. */
     private volatile CompletableFuture<String> saving = new CompletableFuture<>();
     private volatile boolean awaitsMemory;
@@ -88,6 +89,12 @@ public final class MachineRun implements StartedProgram, MachineSigns {
      * @param memory closed in the end; null for none
      */
     public MachineRun(String guest, MachineSockets sockets, InputStream memory) {
+        this(guest, sockets, memory, () -> { });
+    }
+
+    /** @param beforeEnd runs when it has shut down as it was asked to, or saved its memory, while QEMU is still there */
+    public MachineRun(String guest, MachineSockets sockets, InputStream memory, Runnable beforeEnd) {
+        this.beforeEnd = beforeEnd;
         this.guest = guest;
         this.sockets = sockets;
         this.memory = memory;
@@ -132,6 +139,11 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         ending.hear(message);
         counters.hear(message);
         switch (message.event().orElse("")) {
+            case "SHUTDOWN", "GUEST_PANICKED" -> {
+                if (!message.text("reason").orElse("").startsWith("host")) {
+                    tell("a question", Monitor::askStatus);
+                }
+            }
             case "RESET" -> reset(message.text("reason").orElse(""));
             case "BLOCK_IO_ERROR" -> message.text("action").filter("stop"::equals).ifPresent(held -> disk.held());
             case "MIGRATION" -> {
@@ -188,6 +200,9 @@ public final class MachineRun implements StartedProgram, MachineSigns {
             pullPlug();
         } else if (status.equals("postmigrate")) {
             tell("the command to resume", Monitor::goOn);
+        } else if (status.equals("shutdown") || status.equals("guest-panicked")) {
+            beforeEnd.run();
+            pullPlug();
         } else if (status.equals("io-error")) {
             disk.held();
         }
@@ -239,6 +254,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         }
         left = true;
         asked = "its memory was saved within " + DurationText.of(since(begun));
+        beforeEnd.run();
         pullPlug();
         await(PLUG_PULLED.toNanos());
         return true;
@@ -296,7 +312,10 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     }
 
     private void pressPowerButton() {
-        tell("the power button", Monitor::powerButton);
+        tell("the power button", qemu -> {
+            qemu.stayAfterShutdown();
+            qemu.powerButton();
+        });
     }
 
     private void pullPlug() {

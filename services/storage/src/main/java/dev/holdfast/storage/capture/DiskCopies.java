@@ -15,6 +15,7 @@ import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.RunningDisks;
 import dev.holdfast.storage.volume.SnapshotRequest;
+import dev.holdfast.storage.volume.TrackedDisks;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The disks of a running machine as they are at one moment, for one snapshot. The machine copies what changed of them into
@@ -46,6 +48,8 @@ public final class DiskCopies implements AutoCloseable {
     private final RunningDisks.Copying machine;
     /** What the machine calls each disk, by its path here. */
     private final Map<String, String> names = new LinkedHashMap<>();
+    /** Those that go to the image store, through {@link #readChanges}. */
+    private final Set<String> stored;
     private final Map<String, Disk> disks = new HashMap<>();
     private final Map<String, Scratch> images = new HashMap<>();
 
@@ -55,7 +59,8 @@ public final class DiskCopies implements AutoCloseable {
      */
     private record Disk(LiveFile file, Path image, boolean whole) {}
 
-    private DiskCopies(VolumeLayout layout, List<String> names, RunningDisks.Copying machine) {
+    private DiskCopies(VolumeLayout layout, List<String> names, Set<String> stored, RunningDisks.Copying machine) {
+        this.stored = stored;
         this.layout = layout;
         this.machine = machine;
         names.forEach(name -> this.names.put(Names.of(name.getBytes(StandardCharsets.UTF_8)), name));
@@ -64,20 +69,21 @@ public final class DiskCopies implements AutoCloseable {
     /**
      * @param running the disks of the guest; null if it is no running machine
      * @param base the newest snapshot here; null for none
+     * @param since for each disk that goes to the image store, the mark from which on its changes are copied
      * @return empty if all has to be read while the guest stands still
      */
-    public static Optional<DiskCopies> of(VolumeLayout layout, RunningDisks running, Snapshot base) throws IOException {
+    public static Optional<DiskCopies> of(VolumeLayout layout, RunningDisks running, Snapshot base, Map<String, String> since)
+            throws IOException {
         if (running == null || running.files().isEmpty()) {
             return Optional.empty();
         }
-        return running.open(base).map(machine -> new DiskCopies(layout, running.files(), machine));
+        return (running instanceof TrackedDisks tracked ? tracked.open(base, since) : running.open(base))
+                .map(machine -> new DiskCopies(layout, running.files(), since.keySet(), machine));
     }
 
     /** All files that the machine does not copy. */
     public LiveTree without(LiveTree tree) {
-        Map<String, LiveFile> others = new LinkedHashMap<>(tree.files());
-        others.keySet().removeAll(names.keySet());
-        return new LiveTree(tree.others(), others, tree.links(), tree.leftOut());
+        return tree.without(names.keySet());
     }
 
     /**
@@ -98,11 +104,15 @@ public final class DiskCopies implements AutoCloseable {
             if (file == null) {
                 throw new IOException("the disk '" + Names.readable(path) + "' must be a file in the volume, without hard links");
             }
-            OptionalLong written = reference.file(path).filter(earlier -> earlier.size() == file.size()).isPresent()
-                    ? machine.written(names.get(path))
-                    : OptionalLong.empty();
+            boolean hasBase = stored.contains(path) || reference.file(path).filter(earlier -> earlier.size() == file.size()).isPresent();
+            OptionalLong written = hasBase ? machine.written(names.get(path)) : OptionalLong.empty();
+            if (written.isEmpty() && stored.contains(path)) {
+                throw new IOException("the machine was restarted while its disks were copied");
+            }
             disks.put(path, new Disk(file, layout.disks().resolve("disk" + disks.size()), written.isEmpty()));
-            room.put(path, SLACK + most(written.orElse(Long.MAX_VALUE), path, file.size()));
+            // Each 512 MiB of the disk in which anything is written need a table of one block.
+            long tables = Math.min(written.orElse(Long.MAX_VALUE), file.size() / (Blocks.BLOCK / Long.BYTES));
+            room.put(path, SLACK + tables + most(written.orElse(Long.MAX_VALUE), path, file.size()));
         }
         // The images stay until the snapshot is built beside them.
         requireRoom(2 * room.values().stream().mapToLong(Long::longValue).sum());
@@ -118,7 +128,7 @@ public final class DiskCopies implements AutoCloseable {
         }
         long held = 0;
         try (LiveInput input = LiveInput.open(layout.live(), path)) {
-            for (long at = input.nextData(0); at < size; at = input.nextData((at / Blocks.BLOCK + 1) * Blocks.BLOCK)) {
+            for (long at = input.nextData(0); at < size && held < written; at = input.nextData((at / Blocks.BLOCK + 1) * Blocks.BLOCK)) {
                 held += Blocks.BLOCK;
             }
         }
@@ -163,9 +173,14 @@ public final class DiskCopies implements AutoCloseable {
      */
     Capture addTo(Capture others, Reference reference) throws IOException {
         machine.await();
+        // Others wait for its socket.
+        machine.close();
         for (Map.Entry<String, Disk> each : disks.entrySet()) {
             String path = each.getKey();
             Disk disk = each.getValue();
+            if (stored.contains(path)) {
+                continue;
+            }
             LiveFile now = others.tree().files().get(path);
             if (now == null || now.size() != disk.file().size()) {
                 throw new IOException("the disk '" + Names.readable(path) + "' was resized while it was copied");
@@ -182,6 +197,26 @@ public final class DiskCopies implements AutoCloseable {
             others.changes().put(path, written);
         }
         return new Capture(others.tree(), others.changes(), others.unstable(), others.scratch(), images);
+    }
+
+    /**
+     * After {@link #addTo}: hands on what was written to a disk between its mark and the moment.
+     *
+     * @return the disk at that moment
+     */
+    public LiveFile readChanges(String path, ImageScan.Sink sink) throws IOException {
+        Disk disk = disks.get(path);
+        ByteBuffer bytes = ByteBuffer.allocate(Blocks.BLOCK);
+        try (Scratch image = Scratch.existing(disk.image())) {
+            DiskImage.forEach(image, disk.file().size(), (block, change) -> {
+                bytes.clear();
+                if (!change.isHole()) {
+                    image.read(change.offset(), change.length(), bytes);
+                }
+                sink.put(block, bytes.put(Blocks.ZEROS, 0, bytes.remaining()).flip());
+            });
+        }
+        return disk.file();
     }
 
     /** What is nowhere in the copy of a whole disk is not in the disk any more. */

@@ -70,24 +70,36 @@ final class DiskImage {
      * @throws IOException if this is no such image, or of another disk
      */
     static Map<Integer, Change> written(Scratch image, long size, BlockHashes earlier) throws IOException {
+        Map<Integer, Change> written = new HashMap<>();
+        forEach(image, size, (block, change) -> {
+            if (!change.isHole() || block < earlier.count() && !earlier.isZeros(block, change.length())) {
+                written.put(block, change);
+            }
+        });
+        return written;
+    }
+
+    interface Visitor {
+        void visit(int block, Change change) throws IOException;
+    }
+
+    /** What was written, zeros too, in the order of the blocks. */
+    static void forEach(Scratch image, long size, Visitor visitor) throws IOException {
         ByteBuffer header = read(image, 0, HEADER);
         if (header.getInt(0) != MAGIC || header.getInt(20) != CLUSTER_BITS || header.getLong(24) != sectors(size)) {
             throw new IOException("QEMU's copy of a disk has an unexpected format");
         }
         int tables = Math.ceilDiv(Blocks.count(size), ENTRIES);
         ByteBuffer places = read(image, header.getLong(40), tables * Long.BYTES);
-        Map<Integer, Change> written = new HashMap<>();
         for (int table = 0; table < tables; table++) {
             long place = places.getLong(table * Long.BYTES) & OFFSET;
             if (place != 0) {
-                readTable(read(image, place, Blocks.BLOCK), table * ENTRIES, size, earlier, written);
+                readTable(read(image, place, Blocks.BLOCK), table * ENTRIES, size, visitor);
             }
         }
-        return written;
     }
 
-    private static void readTable(
-            ByteBuffer entries, int first, long size, BlockHashes earlier, Map<Integer, Change> written) throws IOException {
+    private static void readTable(ByteBuffer entries, int first, long size, Visitor visitor) throws IOException {
         int count = Math.min(ENTRIES, Blocks.count(size) - first);
         for (int i = 0; i < count; i++) {
             long entry = entries.getLong(i * Long.BYTES);
@@ -96,11 +108,9 @@ final class DiskImage {
             if ((entry & COMPRESSED) != 0) {
                 throw new IOException("QEMU's copy of a disk is compressed");
             } else if ((entry & ZEROS) != 0) {
-                if (block < earlier.count() && !earlier.isZeros(block, length)) {
-                    written.put(block, new Change(length, Change.NOWHERE));
-                }
+                visitor.visit(block, new Change(length, Change.NOWHERE));
             } else if ((entry & OFFSET) != 0) {
-                written.put(block, new Change(length, entry & OFFSET));
+                visitor.visit(block, new Change(length, entry & OFFSET));
             }
         }
     }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The names in a live volume at one moment (or, of a running guest, within one).
@@ -60,13 +61,27 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
      * @throws IOException if something cannot be read; a file that vanishes meanwhile is left out
      */
     public static LiveTree read(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit) throws IOException {
-        return read(live, form, known, limit, Long.MAX_VALUE);
+        return read(live, form, known, limit, Long.MAX_VALUE, Set.of());
     }
 
-    /** @param mostData more is refused: for whoever is to copy it, as {@link #mostData(long)} says */
-    public static LiveTree read(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, long mostData) throws IOException {
+    /** The same without these files. */
+    public LiveTree without(Set<String> paths) {
+        if (paths.isEmpty()) {
+            return this;
+        }
+        Map<String, LiveFile> rest = new LinkedHashMap<>(files);
+        rest.keySet().removeAll(paths);
+        return new LiveTree(others, rest, links, leftOut);
+    }
+
+    /**
+     * @param mostData more is refused: for whoever is to copy it, as {@link #mostData(long)} says
+     * @param images files that are left to the image store
+     */
+    public static LiveTree read(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, long mostData, Set<String> images)
+            throws IOException {
         try (FileCalls calls = new FileCalls()) {
-            return new Walk(live, form, known, limit, calls, mostData).walk();
+            return new Walk(live, form, known, limit, calls, mostData, images).walk();
         }
     }
 
@@ -79,6 +94,7 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
         private final PauseLimit limit;
         private final FileCalls calls;
         private final long mostData;
+        private final Set<String> images;
         private long data;
         private final LiveTree tree =
                 new LiveTree(new ArrayList<>(), new LinkedHashMap<>(), new LinkedHashMap<>(), new LeftOut());
@@ -87,7 +103,8 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
 
         private record Inode(long device, long number) {}
 
-        Walk(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, FileCalls calls, long mostData) {
+        Walk(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, FileCalls calls, long mostData, Set<String> images) {
+            this.images = images;
             this.live = live;
             this.form = form;
             this.known = known;
@@ -181,6 +198,9 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
         }
 
         private void addFile(Status status, int folder, String name, String path) throws IOException {
+            if (images.contains(path)) {
+                return;
+            }
             String first = status.links() > 1
                     ? linked.putIfAbsent(new Inode(status.device(), status.inode()), path)
                     : null;

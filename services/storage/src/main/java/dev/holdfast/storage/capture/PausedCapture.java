@@ -5,7 +5,9 @@ import dev.holdfast.host.file.Workers;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.volume.Pause;
+import dev.holdfast.storage.volume.PauseFailed;
 import dev.holdfast.storage.volume.PauseLimit;
+import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.StandStill;
 import dev.holdfast.storage.volume.Steps;
@@ -15,8 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The part of a snapshot during which the guest stands still. */
 public final class PausedCapture {
@@ -26,6 +31,7 @@ public final class PausedCapture {
     private final Reference reference;
     private final Form form;
     private final Known known;
+    private final Set<String> images;
     private final Workers workers;
     private final StandStill standStill;
 
@@ -39,6 +45,7 @@ public final class PausedCapture {
             Reference reference,
             Form form,
             Known known,
+            Set<String> images,
             Workers workers,
             Steps steps) {
         this.live = live;
@@ -46,6 +53,7 @@ public final class PausedCapture {
         this.reference = reference;
         this.form = form;
         this.known = known;
+        this.images = images;
         this.workers = workers;
         this.standStill = new StandStill(steps);
     }
@@ -63,7 +71,7 @@ public final class PausedCapture {
     }
 
     private LiveTree names(PauseLimit limit) throws IOException {
-        return LiveTree.read(live, form, known.files(), limit);
+        return LiveTree.read(live, form, known.files(), limit, Long.MAX_VALUE, images);
     }
 
     /**
@@ -71,13 +79,23 @@ public final class PausedCapture {
      * written since it was last read.
      */
     public Capture compareBeside(DiskCopies disks, SnapshotRequest request, Scratch scratch) throws IOException {
+        List<LiveFile> before = new ArrayList<>();
         Capture others = standStill.read(request.pause(), request.maxPause(), () -> {
+            before.addAll(firmwareState(names(PauseLimit.none())));
             disks.begin(request);
             LiveTree tree = names(PauseLimit.none());
             boolean allKnown = disks.without(tree).files().values().stream().allMatch(known::holds);
             return allKnown ? compareOthers(disks, tree, scratch, PauseLimit.none()) : null;
         }, limit -> compareOthers(disks, names(limit), scratch, limit));
+        if (!before.equals(firmwareState(others.tree()))) {
+            throw new PauseFailed(SnapshotOutcome.Reason.PAUSE_BROKEN, "the TPM or the UEFI variables changed after the disks' moment");
+        }
         return disks.addTo(others, reference);
+    }
+
+    /** It must be of the same moment as the disks: a TPM's counters and sealed keys belong to what is on them. */
+    private static List<LiveFile> firmwareState(LiveTree tree) {
+        return tree.files().values().stream().filter(file -> file.path().startsWith("tpm/") || file.path().startsWith("uefi-")).toList();
     }
 
     private Capture compareOthers(DiskCopies disks, LiveTree tree, Scratch scratch, PauseLimit limit) throws IOException {

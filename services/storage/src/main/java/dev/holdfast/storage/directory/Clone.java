@@ -4,6 +4,7 @@ import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileCalls;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.capture.LiveInput;
+import dev.holdfast.storage.image.Standby;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Entry.Directory;
@@ -30,25 +31,27 @@ import java.util.List;
  */
 final class Clone implements AutoCloseable {
 
+    private final GuestVolume volume;
     private final Stored stored;
     private final Path target;
     private final FileCalls calls = new FileCalls();
     private final Restoration restoration = new Restoration(calls);
     private final List<Path> written = new ArrayList<>();
 
-    private Clone(Stored stored, Path target) {
+    private Clone(GuestVolume volume, Stored stored, Path target) {
+        this.volume = volume;
         this.stored = stored;
         this.target = target;
     }
 
     /**
-     * Makes {@code target}, which must not exist, complete and durable.
+     * Makes {@code target}, which must not exist, complete and durable. The standby images must be those of the snapshot.
      *
      * @return what of owners and attributes could not be given to its files here; null if all could
      */
-    static String make(Stored stored, Path target) throws IOException {
-        Failure.requireRoom(target.getParent(), stored.manifest().summary().bytes());
-        try (Clone clone = new Clone(stored, target)) {
+    static String make(GuestVolume volume, Stored stored, Path target) throws IOException {
+        Failure.requireRoom(target.getParent(), stored.manifest().treeBytes());
+        try (Clone clone = new Clone(volume, stored, target)) {
             clone.make();
             return clone.restoration.problems();
         }
@@ -77,6 +80,11 @@ final class Clone implements AutoCloseable {
             case RegularFile file -> {
                 write(file, path);
                 restoration.give(path, name(file), file.attributes());
+                written.add(path);
+            }
+            case Entry.Image image -> {
+                new Standby(volume.layout, volume.images, image).moveTo(path);
+                restoration.give(path, name(image), image.attributes());
                 written.add(path);
             }
             case SymbolicLink link -> {

@@ -1,8 +1,11 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.capture.ChangeNotes;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Reflink;
+import dev.holdfast.storage.image.Standby;
+import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.promotion.Erasure;
@@ -13,6 +16,7 @@ import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.ReceiveOutcome;
+import dev.holdfast.storage.volume.RunningDisks;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotOutcome.Dropped;
 import dev.holdfast.storage.volume.SnapshotOutcome.Reason;
@@ -23,11 +27,13 @@ import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.volume.VolumeLayout;
 import dev.holdfast.storage.volume.VolumeName;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +50,19 @@ public final class DirectoryDriver implements VolumeDriver {
     /** The most data in a volume that a node with the default heap copies: of its 256 MiB a program can use 248. */
     public static final long USUAL_MOST_DATA = LiveTree.mostData(248L << 20);
 
+    /** For a machine whose firmware writes just at the moment of its snapshot. */
+    private static final int MOST_ATTEMPTS = 3;
+
     private final Path folder;
     private final boolean reflink;
     private final Steps steps;
     private final BooleanSupplier complete;
+    private final BooleanSupplier images;
     private final long mostData;
     private final Map<String, GuestVolume> volumes = new ConcurrentHashMap<>();
 
-    private DirectoryDriver(Path folder, boolean reflink, Steps steps, BooleanSupplier complete, long mostData) {
+    private DirectoryDriver(Path folder, boolean reflink, Steps steps, BooleanSupplier complete, BooleanSupplier images, long mostData) {
+        this.images = images;
         this.complete = complete;
         this.mostData = mostData;
         this.folder = folder;
@@ -86,12 +97,54 @@ public final class DirectoryDriver implements VolumeDriver {
     static DirectoryDriver open(Path folder, Steps steps, BooleanSupplier complete, long mostData) throws IOException {
         Files.createDirectories(folder);
         DirectoryDriver driver =
-                new DirectoryDriver(folder.toRealPath(), Reflink.isSupported(folder), steps, complete, mostData);
+                new DirectoryDriver(folder.toRealPath(), Reflink.isSupported(folder), steps, complete, complete, mostData);
         for (String guest : driver.guests()) {
             FileTree.delete(VolumeLayout.of(driver.folder, guest).partial());
             FileTree.delete(VolumeLayout.of(driver.folder, guest).disks());
         }
         return driver;
+    }
+
+    /** To be used instead of this one. It stores disks as images only once every node that may receive can read those. */
+    public DirectoryDriver withImagesOnce(BooleanSupplier readable) {
+        return new DirectoryDriver(folder, reflink, steps, complete, readable, mostData);
+    }
+
+    @Override
+    public void machineStarted(String guest, RunningDisks disks) throws IOException {
+        GuestVolume volume = volume(guest);
+        if (images.getAsBoolean()) {
+            withLive(guest, _ -> {
+                try (Closeable _ = volume.images.lock()) {
+                    new ImageWork(volume, volume.store.newest().flatMap(newest -> volume.store.find(newest.id())), disks, steps).track();
+                }
+                return null;
+            });
+        }
+    }
+
+    @Override
+    public void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {
+        ChangeNotes notes = new ChangeNotes(volume(guest).layout);
+        if (Entry.Image.isName(disk)) {
+            notes.write(notes.describe(disk), written);
+        }
+    }
+
+    @Override
+    public void standBy(String guest) throws IOException {
+        withLive(guest, live -> {
+            Optional<StoredSnapshot> newest = newest(guest);
+            if (newest.isPresent() && !hasLive(guest)) {
+                live.standBy(newest.get().id());
+            }
+            return null;
+        });
+    }
+
+    @Override
+    public long roomToPromote(String guest) throws IOException {
+        return newest(guest).map(StoredSnapshot::bytes).orElse(0L) - Standby.held(volume(guest).layout);
     }
 
     @Override
@@ -135,9 +188,15 @@ public final class DirectoryDriver implements VolumeDriver {
         GuestVolume volume = volume(request.guest());
         volume.liveLock.lock();
         try {
-            return snapshot(volume, request);
+            for (int attempt = 1; ; attempt++) {
+                SnapshotOutcome outcome = snapshot(volume, request);
+                boolean missed = outcome instanceof Dropped dropped && dropped.reason() == Reason.PAUSE_BROKEN;
+                if (!missed || request.disks() == null || attempt == MOST_ATTEMPTS) {
+                    return outcome;
+                }
+            }
         } catch (IOException e) {
-            return new Dropped(Reason.IO, Duration.ZERO, Failure.describe(e));
+            return new Dropped(Failure.isNoSpace(e, folder) ? Reason.NO_SPACE : Reason.IO, Duration.ZERO, Failure.describe(e));
         } finally {
             volume.liveLock.unlock();
         }
@@ -153,10 +212,13 @@ public final class DirectoryDriver implements VolumeDriver {
         }
         String base = newest.map(StoredSnapshot::id).orElse("");
         Optional<Stored> stored = volume.use(base);
-        try {
+        try (Closeable _ = volume.images.lock()) {
             Form form = complete.getAsBoolean() ? Form.COMPLETE : Form.PLAIN;
-            SnapshotWork work =
-                    new SnapshotWork(volume.layout, request, form, stored, volume.known(base), reflink, mostData, steps);
+            ImageWork disks = new ImageWork(volume, stored, request.disks(), steps);
+            if (images.getAsBoolean()) {
+                disks.draft(request);
+            }
+            SnapshotWork work = new SnapshotWork(volume, request, form, stored, disks, reflink, mostData, steps);
             SnapshotOutcome outcome = work.take();
             if (outcome instanceof Taken taken) {
                 volume.remember(taken.snapshot().id(), work.known());
@@ -164,6 +226,7 @@ public final class DirectoryDriver implements VolumeDriver {
             return outcome;
         } finally {
             stored.ifPresent(used -> volume.release(base));
+            volume.images.tidy();
         }
     }
 
@@ -208,10 +271,14 @@ public final class DirectoryDriver implements VolumeDriver {
         GuestVolume volume = volume(guest);
         Optional<Stored> storedBase = Optional.empty();
         if (base.isPresent()) {
-            storedBase = Optional.of(volume.store.find(base.get()).orElseThrow(() -> Failure.noSnapshot(base.get())));
+            storedBase = Optional.of(volume.use(base.get()).orElseThrow(() -> Failure.noSnapshot(base.get())));
         }
-        Stored stored = volume.use(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot));
-        return new DirectoryIncrement(volume, stored, storedBase);
+        Optional<Stored> stored = volume.use(snapshot);
+        if (stored.isEmpty()) {
+            base.ifPresent(volume::release);
+            throw Failure.noSnapshot(snapshot);
+        }
+        return new DirectoryIncrement(volume, stored.get(), storedBase);
     }
 
     @Override
@@ -313,8 +380,7 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     private LivePlace live(String guest) {
-        GuestVolume volume = volume(guest);
-        return new LivePlace(volume.layout, volume.store, steps);
+        return new LivePlace(volume(guest), steps);
     }
 
     private GuestVolume volume(String guest) {

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.directory;
 
+import dev.holdfast.storage.image.ImageDelta;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.ManifestFormat;
 import dev.holdfast.storage.manifest.Reference;
@@ -9,6 +10,7 @@ import dev.holdfast.storage.volume.StoredSnapshot;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,15 +23,24 @@ final class DirectoryIncrement implements Increment {
     private final Optional<String> base;
     private final byte[] manifest;
     private final MissingBlocks missing;
+    private final List<ImageDelta> images;
+    private final long imageBytes;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** @param stored in use by this increment, which releases it */
-    DirectoryIncrement(GuestVolume volume, Stored stored, Optional<Stored> base) {
+    /** Both snapshots are in use by this increment, which releases them. */
+    DirectoryIncrement(GuestVolume volume, Stored stored, Optional<Stored> base) throws IOException {
         this.volume = volume;
         this.stored = stored;
         this.base = base.map(found -> found.manifest().snapshot().id());
         this.manifest = ManifestFormat.encode(stored.manifest());
         this.missing = new MissingBlocks(base.map(Reference::of).orElse(Reference.NOTHING), stored.manifest());
+        this.images = ImageDelta.of(volume.images, base, stored.manifest());
+        try {
+            this.imageBytes = ImageDelta.size(images).streamBytes();
+        } catch (IOException unreadable) {
+            close();
+            throw unreadable;
+        }
     }
 
     @Override
@@ -44,7 +55,7 @@ final class DirectoryIncrement implements Increment {
 
     @Override
     public OptionalLong length() {
-        return OptionalLong.of(IncrementFormat.headBytes(base, manifest) + missing.bytes());
+        return OptionalLong.of(IncrementFormat.headBytes(base, manifest) + missing.bytes() + imageBytes);
     }
 
     @Override
@@ -52,12 +63,16 @@ final class DirectoryIncrement implements Increment {
         BufferedOutputStream buffered = new BufferedOutputStream(stream, Blocks.BLOCK);
         IncrementFormat.writeHead(buffered, base, manifest);
         IncrementFormat.writeBlocks(buffered, stored.tree(), missing);
+        for (ImageDelta image : images) {
+            image.writeTo(buffered);
+        }
         buffered.flush();
     }
 
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
+            base.ifPresent(volume::release);
             volume.release(stored.manifest().snapshot().id());
         }
     }

@@ -1,13 +1,19 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.storage.capture.LiveFile;
+import dev.holdfast.storage.image.ImageStore;
+import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** What the directory driver keeps in memory of one guest. Nothing here is needed after a restart. */
@@ -15,12 +21,17 @@ final class GuestVolume {
 
     final VolumeLayout layout;
     final SnapshotStore store;
+    final ImageStore images;
+
+    /** Id of the snapshot that the standby images hold. Retention keeps it, so that their next update is small. */
+    volatile String standby = "";
 
     /** Snapshot, promote and set aside: whoever reads or replaces live. */
     final ReentrantLock liveLock = new ReentrantLock();
 
     final ReentrantLock receiveLock = new ReentrantLock();
 
+    private final Map<String, ImageWork.Tracking> tracked = new ConcurrentHashMap<>();
     private final Map<String, Integer> uses = new HashMap<>();
     private Remembered remembered = new Remembered("", Map.of());
 
@@ -30,6 +41,29 @@ final class GuestVolume {
     GuestVolume(VolumeLayout layout) {
         this.layout = layout;
         this.store = new SnapshotStore(layout);
+        this.images = new ImageStore(layout, () -> tracked.values().stream().map(each -> each.scan().from()).toList());
+    }
+
+    /** Null if that disk has none. */
+    ImageWork.Tracking tracking(String disk) {
+        return tracked.get(disk);
+    }
+
+    /** Under {@link #liveLock}. */
+    void track(String disk, ImageWork.Tracking tracking) {
+        Optional.ofNullable(tracked.put(disk, tracking)).ifPresent(before -> images.release(before.scan().from()));
+    }
+
+    /** Under {@link #liveLock}. */
+    void endTracking() {
+        List.copyOf(tracked.keySet()).forEach(disk -> images.release(tracked.remove(disk).scan().from()));
+    }
+
+    /** Those of a snapshot. The manifests of a volume that never had any are not read: they may be large. */
+    List<Entry.Image> imagesOf(String snapshot) throws IOException {
+        return Files.notExists(layout.images())
+                ? List.of()
+                : Stored.open(store.place(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot))).manifest().images();
     }
 
     /** Under {@link #liveLock}. */
@@ -65,7 +99,9 @@ final class GuestVolume {
         if (uses.containsKey(snapshot)) {
             return false;
         }
+        List<Entry.Image> held = imagesOf(snapshot);
         store.delete(snapshot);
+        held.forEach(images::release);
         return true;
     }
 }

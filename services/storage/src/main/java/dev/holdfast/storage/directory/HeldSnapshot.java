@@ -1,8 +1,12 @@
 package dev.holdfast.storage.directory;
 
+import dev.holdfast.backup.disk.Disk;
+import dev.holdfast.storage.image.ImageReader;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.StoredSnapshot;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -39,6 +43,13 @@ final class HeldSnapshot implements ReadableSnapshot {
     @Override
     public Map<String, Path> devices() {
         return Map.of();
+    }
+
+    @Override
+    public List<Disk> images() throws IOException {
+        return volume.imagesOf(snapshot.id()).stream()
+                .map(image -> new Disk(image.path(), image.size(), () -> new ImageReader(volume.images, image).stream()))
+                .toList();
     }
 
     @Override

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * An increment as a stream: magic, id of the base (or nothing), manifest, then the bytes of the missing blocks in the
- * order of {@link MissingBlocks}. Every byte is covered: the manifest by its checksum, the blocks by its hashes.
+ * order of {@link MissingBlocks}, then the delta of each image.
+ * Every byte is covered: the manifest by its checksum, the blocks by its hashes.
  */
 public final class IncrementFormat {
 

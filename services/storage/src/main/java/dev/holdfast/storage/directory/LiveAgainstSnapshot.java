@@ -3,11 +3,17 @@ package dev.holdfast.storage.directory;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.Workers;
 import dev.holdfast.storage.capture.Capture;
+import dev.holdfast.storage.capture.ChangeNotes;
 import dev.holdfast.storage.capture.Comparison;
+import dev.holdfast.storage.capture.ImageScan;
 import dev.holdfast.storage.capture.Known;
+import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveInput;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Scratch;
+import dev.holdfast.storage.image.ImageReader;
+import dev.holdfast.storage.image.ImageStore;
+import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Entry.Directory;
 import dev.holdfast.storage.manifest.Entry.HardLink;
@@ -23,33 +29,60 @@ import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says what a live volume that stands still holds beyond a snapshot; looks at every byte. */
+/** Says what a live volume that stands still holds beyond a snapshot. Reads all but the noted images. */
 final class LiveAgainstSnapshot {
 
     private final VolumeLayout layout;
+    private final ImageStore images;
     private final Stored stored;
 
-    LiveAgainstSnapshot(VolumeLayout layout, Stored stored) {
+    LiveAgainstSnapshot(VolumeLayout layout, ImageStore images, Stored stored) {
+        this.images = images;
         this.layout = layout;
         this.stored = stored;
     }
 
     Divergence compare(LiveTree live) throws IOException {
-        Capture capture = capture(live);
-        boolean same = capture.changes().isEmpty()
+        long inImages = 0;
+        for (Entry.Image image : stored.manifest().images()) {
+            inImages += live.files().containsKey(image.path()) ? changedBytes(image, live.files().get(image.path())) : 0;
+        }
+        Set<String> apart = stored.manifest().images().stream().map(Entry::path).collect(Collectors.toCollection(HashSet::new));
+        Set<String> compared = stored.manifest().filesByPath().keySet();
+        for (LiveFile file : live.files().values()) {
+            // A disk that was added since may be too large for a capture.
+            if (file.size() >= ImageWork.LARGE && Entry.Image.isName(file.path()) && !compared.contains(file.path()) && apart.add(file.path())) {
+                inImages += changedBytes(Entry.Image.empty(file.path()), file);
+            }
+        }
+        Capture capture = capture(live.without(apart));
+        boolean same = inImages == 0
+                && capture.changes().isEmpty()
                 && capture.unstable().isEmpty()
                 && live.leftOut().summary() == null
                 && hasFilesOf(live)
                 && othersOf(live.others()).equals(othersOf(stored.manifest().entries()));
         return new Divergence(
-                Optional.of(stored.manifest().snapshot().takenAt()), capture.changedBytes(), same);
+                Optional.of(stored.manifest().snapshot().takenAt()), capture.changedBytes() + inImages, same);
+    }
+
+    private long changedBytes(Entry.Image image, LiveFile file) throws IOException {
+        BitSet stale = new ChangeNotes(layout).read(image.path()).get(ImageWork.markOf(stored.manifest().snapshot()));
+        long[] changed = {0};
+        try (ImageReader reader = new ImageReader(images, image)) {
+            new ImageScan(image, stale).read(
+                    layout.live(), file.size(), (block, bytes) -> changed[0] += reader.holds(block, bytes) ? 0 : Blocks.BLOCK);
+        }
+        return file.size() == image.size() ? changed[0] : Math.max(1, changed[0]);
     }
 
     private Capture capture(LiveTree live) throws IOException {
@@ -89,6 +122,7 @@ final class LiveAgainstSnapshot {
         for (Entry entry : entries) {
             switch (entry) {
                 case RegularFile file -> files.put(file.path(), file.path());
+                case Entry.Image image -> files.put(image.path(), image.path());
                 case HardLink link -> files.put(link.path(), link.file());
                 case Directory directory -> { }
                 case SymbolicLink link -> { }
@@ -105,6 +139,7 @@ final class LiveAgainstSnapshot {
                     case Directory directory -> "d" + directory.path();
                     case SymbolicLink link -> "l" + link.path() + "\0" + link.target();
                     case RegularFile file -> "";
+                    case Entry.Image image -> "";
                     case HardLink link -> "";
                     case Pipe pipe -> "";
                 })

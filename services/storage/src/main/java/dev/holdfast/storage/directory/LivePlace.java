@@ -4,14 +4,18 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.capture.ChangeNotes;
 import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveTree;
+import dev.holdfast.storage.image.Standby;
+import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.PauseLimit;
+import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
@@ -20,6 +24,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,13 +34,15 @@ final class LivePlace {
 
     private static final Logger LOG = LoggerFactory.getLogger(LivePlace.class);
 
+    private final GuestVolume volume;
     private final VolumeLayout layout;
     private final SnapshotStore store;
     private final Steps steps;
 
-    LivePlace(VolumeLayout layout, SnapshotStore store, Steps steps) {
-        this.layout = layout;
-        this.store = store;
+    LivePlace(GuestVolume volume, Steps steps) {
+        this.volume = volume;
+        this.layout = volume.layout;
+        this.store = volume.store;
         this.steps = steps;
     }
 
@@ -44,6 +51,18 @@ final class LivePlace {
         if (!Files.isDirectory(layout.live())) {
             Files.deleteIfExists(layout.origin());
             Durable.createOpenDirectory(layout.live());
+        }
+    }
+
+    /** Brings the standby images to that snapshot. */
+    void standBy(String snapshot) throws IOException {
+        try (ReadableSnapshot _ = volume.read(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot))) {
+            List<Image> images = volume.imagesOf(snapshot);
+            Standby.keepOnly(layout, images);
+            for (Image image : images) {
+                new Standby(layout, volume.images, image).update(steps);
+            }
+            volume.standby = images.isEmpty() ? "" : snapshot;
         }
     }
 
@@ -57,7 +76,9 @@ final class LivePlace {
         Path working = layout.partial("clone");
         FileTree.delete(working);
         Durable.createDirectory(layout.partial());
-        String problems = Clone.make(stored, working);
+        standBy(snapshot);
+        String problems = Clone.make(volume, stored, working);
+        volume.standby = "";
         if (problems != null) {
             LOG.warn("{} was made from {} without {}", layout.live(), snapshot, problems);
         }
@@ -78,6 +99,10 @@ final class LivePlace {
         steps.reached(Steps.Step.ORIGIN_FILED);
         Durable.rename(clone, layout.live());
         steps.reached(Steps.Step.LIVE_RENAMED);
+        ChangeNotes notes = new ChangeNotes(layout);
+        for (Image image : volume.imagesOf(origin.snapshot())) {
+            notes.writeEqual(notes.describe(image.path()), store.place(origin.snapshot()).flatMap(store::summary).orElseThrow().snapshot());
+        }
     }
 
     /** The filed origin, if it speaks of the directory that is live now. */
@@ -96,18 +121,23 @@ final class LivePlace {
 
     Divergence divergence(String snapshot) throws IOException {
         LiveTree live = LiveTree.read(layout.live(), PauseLimit.none());
-        Optional<Stored> stored = store.find(snapshot);
+        Optional<Stored> stored = volume.use(snapshot);
         if (stored.isEmpty()) {
             long bytes = live.files().values().stream().mapToLong(LiveFile::size).sum();
             return new Divergence(Optional.empty(), bytes, false);
         }
-        return new LiveAgainstSnapshot(layout, stored.get()).compare(live);
+        try {
+            return new LiveAgainstSnapshot(layout, volume.images, stored.get()).compare(live);
+        } finally {
+            volume.release(snapshot);
+        }
     }
 
     Aside setAside(String name, Divergence divergence) throws IOException {
         if (!Files.isDirectory(layout.live(), NOFOLLOW_LINKS)) {
             throw new NoSuchFileException(layout.live().toString(), null, "there is no live volume");
         }
+        forgetChanges();
         Aside aside = new AsideShelf(layout).add(name, divergence);
         steps.reached(Steps.Step.LIVE_ASIDE);
         return aside;
@@ -120,10 +150,24 @@ final class LivePlace {
         Durable.createDirectory(layout.partial());
         Path trash = layout.partial("dropped-live");
         FileTree.delete(trash);
+        List<Image> images = volume.imagesOf(snapshot);
+        forgetChanges();
         Durable.rename(layout.live(), trash);
         steps.reached(Steps.Step.LIVE_DROPPED);
+        for (Image image : images) {
+            // Another name of the file, outside the volume, would change with it.
+            if (Files.getAttribute(trash.resolve(image.path()), "unix:nlink").equals(1)) {
+                new Standby(layout, volume.images, image).adopt(trash.resolve(image.path()));
+                volume.standby = snapshot;
+            }
+        }
         FileTree.delete(trash);
         return true;
+    }
+
+    private void forgetChanges() throws IOException {
+        volume.endTracking();
+        FileTree.delete(layout.changes());
     }
 
     /** A rename within one file system keeps the inode, and two directories that exist never share one. */

@@ -3,6 +3,7 @@ package dev.holdfast.storage.directory;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.directory.IncrementFormat.Head;
+import dev.holdfast.storage.image.ImageDelta;
 import dev.holdfast.storage.manifest.BlockSource;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.InvalidManifest;
@@ -18,6 +19,7 @@ import dev.holdfast.storage.volume.ReceiveOutcome.Reason;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StreamFailed;
 import dev.holdfast.storage.volume.VolumeLayout;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -67,7 +69,7 @@ final class ReceiveWork {
             return new ReceiveOutcome.Stored(present.get().manifest().summary(), 0);
         }
         if (head.base().isEmpty()) {
-            return receive(manifest, Reference.NOTHING);
+            return receive(manifest, Optional.empty());
         }
         String base = head.base().get();
         Optional<Stored> stored = volume.use(base);
@@ -75,13 +77,14 @@ final class ReceiveWork {
             return new Failed(Reason.NO_BASE, "snapshot " + base + " is not here");
         }
         try {
-            return receive(manifest, Reference.of(stored.get()));
+            return receive(manifest, stored);
         } finally {
             volume.release(base);
         }
     }
 
-    private ReceiveOutcome receive(Manifest manifest, Reference base) throws IOException {
+    private ReceiveOutcome receive(Manifest manifest, Optional<Stored> stored) throws IOException {
+        Reference base = stored.map(Reference::of).orElse(Reference.NOTHING);
         long bytes = new MissingBlocks(base, manifest).bytes();
         Durable.createDirectory(layout.partial());
         Durable.createDirectory(work);
@@ -91,9 +94,14 @@ final class ReceiveWork {
                 IncrementFormat.readBlock(stream, Blocks.length(file.size(), block), into);
         TreeBuilder builder = new TreeBuilder(new PartTree(work.resolve("tree")), base, blocks, steps);
         builder.build(manifest.files());
-        IncrementFormat.expectEnd(stream);
-        builder.sync();
-        Stored.complete(work, layout.replicas(), manifest, steps);
+        try (Closeable _ = manifest.images().isEmpty() ? null : volume.images.lock()) {
+            for (ImageDelta image : ImageDelta.of(volume.images, stored, manifest)) {
+                bytes += image.receive(stream, steps);
+            }
+            IncrementFormat.expectEnd(stream);
+            builder.sync();
+            Stored.complete(work, layout.replicas(), manifest, steps);
+        }
         return new ReceiveOutcome.Stored(manifest.summary(), bytes);
     }
 

@@ -34,6 +34,7 @@ final class Retention {
         }
         Set<String> kept = new HashSet<>(alsoKeep);
         kept.addAll(commonWithOthers());
+        kept.add(volume.standby);
         List<StoredSnapshot> all = volume.store.all();
         List<String> deleted = new ArrayList<>();
         for (StoredSnapshot old : all.subList(0, Math.max(0, all.size() - keep))) {
@@ -41,6 +42,7 @@ final class Retention {
                 deleted.add(old.id());
             }
         }
+        volume.images.tidy();
         return deleted;
     }
 

@@ -15,6 +15,7 @@ import dev.holdfast.storage.capture.LiveInput;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.PausedCapture;
 import dev.holdfast.storage.capture.Scratch;
+import dev.holdfast.storage.image.ImageDelta;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.EntryRules;
 import dev.holdfast.storage.manifest.Form;
@@ -51,6 +52,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Takes one snapshot.
@@ -85,6 +87,8 @@ final class SnapshotWork {
     private final boolean reflink;
     private final long mostData;
     private final Steps steps;
+    private final ImageWork images;
+    private final Function<Manifest, List<ImageDelta>> deltas;
     private final Path work;
     private final List<Path> unsynced = new ArrayList<>();
     private Reference reference;
@@ -99,26 +103,28 @@ final class SnapshotWork {
     /**
      * @param form what the snapshot is to keep
      * @param base the newest snapshot here, to build on
-     * @param known live files as they were when the base was taken, quiet then; empty if nobody remembers
+     * @param images drafted already
      * @param mostData a volume with more of it is not copied
      */
     SnapshotWork(
-            VolumeLayout layout,
+            GuestVolume volume,
             SnapshotRequest request,
             Form form,
             Optional<Stored> base,
-            Map<String, LiveFile> known,
+            ImageWork images,
             boolean reflink,
             long mostData,
             Steps steps) {
-        this.layout = layout;
+        this.layout = volume.layout;
+        this.images = images;
+        this.deltas = manifest -> ImageDelta.of(volume.images, base, manifest);
         this.request = request;
         this.form = form;
         this.base = base.map(Reference::of).orElse(Reference.NOTHING);
         this.newest = base.map(stored -> stored.manifest().snapshot()).orElse(null);
         this.reference = this.base;
-        this.known = Known.unchanged(known);
-        this.reflink = reflink;
+        this.known = Known.unchanged(volume.known(newest == null ? "" : newest.id()));
+        this.reflink = reflink && images.since().isEmpty();
         this.mostData = mostData;
         this.steps = steps;
         this.work = layout.partial("snapshot");
@@ -130,7 +136,7 @@ final class SnapshotWork {
             Durable.createDirectory(layout.partial());
             Durable.createDirectory(work);
             scratch = nextScratch();
-            disks = DiskCopies.of(layout, reflink ? null : request.disks(), newest);
+            disks = DiskCopies.of(layout, reflink ? null : request.disks(), newest, images.since());
             readAhead(workers);
             return takePaused(workers);
         } catch (PauseTooLong e) {
@@ -220,7 +226,7 @@ final class SnapshotWork {
 
     /** The live tree, with every file that is not known synced before it was described; notes the quiet ones. */
     private LiveTree syncedTree() throws IOException {
-        LiveTree all = LiveTree.read(layout.live(), form, known.files(), PauseLimit.none(), mostData);
+        LiveTree all = LiveTree.read(layout.live(), form, known.files(), PauseLimit.none(), mostData, images.names());
         LiveTree tree = disks.isPresent() ? disks.get().without(all) : all;
         boolean timesTell = !Files.getFileStore(layout.live()).type().equals("tmpfs");
         quiet = new ConcurrentHashMap<>();
@@ -266,20 +272,23 @@ final class SnapshotWork {
         Capture capture = capture(workers);
         steps.reached(Steps.Step.GUEST_RESUMED);
         List<Entry> entries = capture.entries(form, reference);
+        entries.addAll(images.complete(disks));
         EntryRules.check(form, entries);
         Manifest manifest = manifest(takenAt, entries);
         Path complete = Durable.createDirectory(work.resolve("complete"));
         build(new PartTree(complete.resolve("tree")), manifest, capture);
         Stored.complete(complete, layout.snapshots(), manifest, steps);
+        images.stored(manifest.snapshot());
+        long changed = new MissingBlocks(base, manifest).bytes() + ImageDelta.size(deltas.apply(manifest)).dataBytes();
         known = Known.unchanged(stillQuiet(capture.tree()));
         return new Taken(
-                manifest.summary(), paused, OptionalLong.of(new MissingBlocks(base, manifest).bytes()),
+                manifest.summary(), paused, OptionalLong.of(changed),
                 capture.tree().leftOut().summary());
     }
 
     private Capture capture(Workers workers) throws IOException {
         PausedCapture capture =
-                new PausedCapture(layout.live(), work.resolve("clones"), reference, form, known, workers, steps);
+                new PausedCapture(layout.live(), work.resolve("clones"), reference, form, known, images.names(), workers, steps);
         try {
             Capture captured;
             if (disks.isPresent()) {

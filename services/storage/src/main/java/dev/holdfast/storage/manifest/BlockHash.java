@@ -2,6 +2,7 @@ package dev.holdfast.storage.manifest;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /** SHA-256 of one block, as a key; only zeros for a hole. */
@@ -18,5 +19,9 @@ public record BlockHash(long a, long b, long c, long d) {
                 (long) LONGS.get(bytes, offset + 8),
                 (long) LONGS.get(bytes, offset + 16),
                 (long) LONGS.get(bytes, offset + 24));
+    }
+
+    public byte[] bytes() {
+        return ByteBuffer.allocate(Blocks.HASH).putLong(a).putLong(b).putLong(c).putLong(d).array();
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.storage.manifest;
 
+import java.util.regex.Pattern;
+
 /**
  * One name in a snapshot. Paths are relative to the volume, with {@code /} between names, as in {@link Names}; the volume
  * itself is "".
@@ -51,6 +53,44 @@ public sealed interface Entry {
                 bytes += Blocks.length(size, block);
             }
             return bytes;
+        }
+    }
+
+    /**
+     * A disk of a machine, or another large file beside it. Its blocks are in the volume's image store, not in the tree.
+     *
+     * @param dataBytes without holes
+     * @param pages the id of each of its pages
+     */
+    record Image(String path, Attributes attributes, long size, long dataBytes, BlockHashes pages) implements Entry {
+
+        /** Blocks of a page: 64 MiB. */
+        public static final int PAGE = 1024;
+
+        private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,199}");
+
+        public Image {
+            if (!isName(path) || size < 0 || dataBytes < 0) {
+                throw new IllegalArgumentException("no image has the name '" + path + "' and " + size + " bytes");
+            }
+        }
+
+        /** An image lies at the top of its volume, under a name that backups can keep. */
+        public static boolean isName(String path) {
+            return NAME.matcher(path).matches();
+        }
+
+        public static Image empty(String path) {
+            return new Image(path, Attributes.plain(0600, 0), 0, 0, BlockHashes.NONE);
+        }
+
+        public static int pageCount(long size) {
+            return Math.ceilDiv(Blocks.count(size), PAGE);
+        }
+
+        /** {@link BlockHash#HOLE} if it holds nothing, or lies behind the end. */
+        public BlockHash page(int number) {
+            return number < pages.count() ? pages.at(number) : BlockHash.HOLE;
         }
     }
 

@@ -34,13 +34,23 @@ public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> e
         return files().stream().collect(Collectors.toMap(RegularFile::path, Function.identity()));
     }
 
-    public StoredSnapshot summary() {
-        List<RegularFile> files = files();
-        return new StoredSnapshot(snapshot, dataBytes(), OptionalInt.of(files.size()));
+    public List<Entry.Image> images() {
+        return entries.stream().filter(Entry.Image.class::isInstance).map(Entry.Image.class::cast).toList();
     }
 
-    /** What takes room: sizes, without holes. */
-    private long dataBytes() {
+    /** An empty one if it has none of that name. */
+    public Entry.Image image(String path) {
+        return images().stream().filter(image -> image.path().equals(path)).findFirst().orElse(Entry.Image.empty(path));
+    }
+
+    public StoredSnapshot summary() {
+        List<RegularFile> files = files();
+        return new StoredSnapshot(
+                snapshot, treeBytes() + images().stream().mapToLong(Entry.Image::dataBytes).sum(), OptionalInt.of(files.size() + images().size()));
+    }
+
+    /** What takes room: sizes, without holes and images. */
+    public long treeBytes() {
         return files().stream().mapToLong(RegularFile::dataBytes).sum();
     }
 }

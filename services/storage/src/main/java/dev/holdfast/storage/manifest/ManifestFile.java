@@ -100,7 +100,11 @@ public final class ManifestFile {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException();
                 }
-                visitor.visit(checked(ManifestFormat.next(form, in, hashes), i == 0));
+                Entry entry = checked(ManifestFormat.next(form, in, hashes), i == 0);
+                // A backup holds each image as a device, apart from the tree.
+                if (!(entry instanceof Entry.Image)) {
+                    visitor.visit(entry);
+                }
             }
         } catch (EOFException | IllegalArgumentException | ArithmeticException wrong) {
             throw new InvalidManifest("manifest: " + wrong);
@@ -199,6 +203,7 @@ public final class ManifestFile {
         return switch (entry) {
             case Directory directory -> item(entry, Kind.FOLDER, 0, directory.attributes());
             case RegularFile regular -> item(entry, Kind.FILE, regular.size(), regular.attributes());
+            case Entry.Image image -> item(entry, Kind.FILE, image.size(), image.attributes());
             case SymbolicLink link -> item(entry, Kind.LINK, 0, link.attributes());
             case Pipe pipe -> item(entry, Kind.OTHER, 0, pipe.attributes());
             case HardLink link -> {

@@ -90,6 +90,7 @@ public final class ManifestFormat {
                 text(out, link.path());
                 text(out, link.target());
             }
+            case Entry.Image image -> throw new IllegalArgumentException(image + " has no plain form");
             case Pipe pipe -> throw new IllegalArgumentException(pipe + " has no plain form");
             case HardLink link -> throw new IllegalArgumentException(link + " has no plain form");
         }
@@ -114,6 +115,14 @@ public final class ManifestFormat {
                 text(out, link.path());
                 text(out, link.target());
                 attributes(out, link.attributes());
+            }
+            case Entry.Image image -> {
+                out.writeByte('i');
+                text(out, image.path());
+                attributes(out, image.attributes());
+                out.writeLong(image.size());
+                out.writeLong(image.dataBytes());
+                image.pages().writeData(out);
             }
             case Pipe pipe -> {
                 out.writeByte('p');
@@ -257,10 +266,15 @@ public final class ManifestFormat {
             case 'd' -> new Directory(text(in), attributes(in));
             case 'f' -> file(in, hashes);
             case 'l' -> new SymbolicLink(text(in), text(in), attributes(in));
+            case 'i' -> image(in, text(in), attributes(in), in.readLong());
             case 'p' -> new Pipe(text(in), attributes(in));
             case 'h' -> new HardLink(text(in), text(in));
             default -> throw new InvalidManifest("manifest: unknown type of entry " + type);
         };
+    }
+
+    private static Entry image(DataInputStream in, String path, Attributes attributes, long size) throws IOException {
+        return new Entry.Image(path, attributes, size, in.readLong(), BlockHashes.readData(in, Entry.Image.pageCount(size)));
     }
 
     private static RegularFile file(DataInputStream in, HashReader hashes) throws IOException {

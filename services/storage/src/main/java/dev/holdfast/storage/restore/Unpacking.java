@@ -112,6 +112,7 @@ public final class Unpacking {
                     calls.makeLink(name, link.target());
                     restoration.giveToLink(path, name, link.attributes());
                 }
+                case Entry.Image _ -> throw damaged(entry, "an image is no part of the tree");
                 case Pipe pipe -> {
                     require(!Files.exists(path, NOFOLLOW_LINKS), entry, "named twice");
                     calls.makePipe(name);

@@ -1,8 +1,11 @@
 package dev.holdfast.storage.volume;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A complete snapshot that can be read as files. Retention leaves it alone until it is closed. */
 public interface ReadableSnapshot extends AutoCloseable {
@@ -24,6 +27,14 @@ public interface ReadableSnapshot extends AutoCloseable {
 
     /** The block devices of the volume, by their path below its dataset. */
     Map<String, Path> devices();
+
+    /** A disk that is not among the files. Whoever opens it closes it. */
+    record Disk(String name, long bytes, Supplier<InputStream> content) {}
+
+    /** The images of a directory volume. */
+    default List<Disk> images() throws IOException {
+        return List.of();
+    }
 
     /**
      * To be asked after reading.

@@ -3,8 +3,10 @@ package dev.holdfast.storage.volume;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,6 +48,20 @@ public interface VolumeDriver {
     }
 
     SnapshotOutcome snapshot(SnapshotRequest request);
+
+    /** A machine has just started on the live volume. If it has not written yet, its next snapshot is spared reading all. */
+    default void machineStarted(String guest, RunningDisks disks) throws IOException {}
+
+    /** A machine writes no more; these are the blocks of a disk that it wrote since each of its {@link TrackedDisks#marks}. */
+    default void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {}
+
+    /** Does what makes a promotion of the newest replica quick. Nothing if there is a live volume. */
+    default void standBy(String guest) throws IOException {}
+
+    /** The bytes that a promotion of the newest snapshot would still have to write. */
+    default long roomToPromote(String guest) throws IOException {
+        return 0;
+    }
 
     /** Taken here, oldest first. */
     List<StoredSnapshot> snapshots(String guest) throws IOException;

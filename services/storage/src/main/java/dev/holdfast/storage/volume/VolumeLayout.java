@@ -40,6 +40,18 @@ public record VolumeLayout(String guest, Path folder) {
         return folder.resolve("prepared");
     }
 
+    public Path images() {
+        return folder.resolve("images");
+    }
+
+    public Path standby() {
+        return folder.resolve("standby");
+    }
+
+    public Path changes() {
+        return folder.resolve("changes");
+    }
+
     public Path aside() {
         return folder.resolve("aside");
     }

@@ -16,6 +16,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,6 @@ class LargestVolumeTest {
     }
 
     private LiveTree read(long mostData) throws IOException {
-        return LiveTree.read(live, Form.COMPLETE, Map.of(), PauseLimit.none(), mostData);
+        return LiveTree.read(live, Form.COMPLETE, Map.of(), PauseLimit.none(), mostData, Set.of());
     }
 }

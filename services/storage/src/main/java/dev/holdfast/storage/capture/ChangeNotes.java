@@ -1,0 +1,71 @@
+package dev.holdfast.storage.capture;
+
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileCalls;
+import dev.holdfast.storage.volume.TrackedDisks;
+import dev.holdfast.storage.volume.VolumeLayout;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Remembers in which blocks a live image that nobody writes to differs from a snapshot, so that the next one need not read all of
+ * it. A note counts while the file has the same inode, size and mtime, and only until the host boots again: a power cut may keep
+ * written data and lose its mtime.
+ */
+public record ChangeNotes(VolumeLayout layout) {
+
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Pattern MARK = Pattern.compile("\\d{1,18}-\\d{1,18}");
+
+    /** The live file as it is now. */
+    public LiveFile describe(String image) throws IOException {
+        try (FileCalls calls = new FileCalls()) {
+            return LiveFile.describe(image, calls.status(FileCalls.ABSOLUTE, LiveInput.absolute(layout.live().resolve(image))), Map.of());
+        }
+    }
+
+    /** Notes that the file equals its image in that snapshot. */
+    public void writeEqual(LiveFile file, Snapshot snapshot) throws IOException {
+        write(file, Map.of(TrackedDisks.markOf(snapshot.epoch(), snapshot.sequence()), new BitSet()));
+    }
+
+    /** @param changed blocks, by the mark of a snapshot; other marks are left out */
+    public void write(LiveFile file, Map<String, BitSet> changed) throws IOException {
+        StringBuilder note = new StringBuilder(identity(file));
+        changed.forEach((mark, blocks) -> {
+            if (MARK.matcher(mark).matches()) {
+                note.append('\n').append(mark).append(' ').append(Base64.getEncoder().encodeToString(blocks.toByteArray()));
+            }
+        });
+        Durable.createDirectory(layout.changes());
+        Durable.replace(place(file.path()), note.toString().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Changed blocks by the mark of a snapshot; none if the file may have been written since. */
+    public Map<String, BitSet> read(String image) throws IOException {
+        List<String> lines = Files.exists(place(image)) ? Files.readAllLines(place(image), StandardCharsets.ISO_8859_1) : List.of();
+        if (lines.isEmpty() || !lines.getFirst().equals(identity(describe(image)))) {
+            return Map.of();
+        }
+        return lines.stream().skip(1).map(line -> line.split(" ", -1))
+                .collect(Collectors.toMap(words -> words[0], words -> BitSet.valueOf(Base64.getDecoder().decode(words[1]))));
+    }
+
+    private Path place(String image) {
+        return layout.changes().resolve(image + ".note");
+    }
+
+    /** Without the ctime, which each start changes by giving the disks to the machine's user. */
+    private static String identity(LiveFile file) throws IOException {
+        return Files.readString(BOOT_ID).strip() + " " + file.inode() + " " + file.size() + " " + file.attributes().mtime();
+    }
+}

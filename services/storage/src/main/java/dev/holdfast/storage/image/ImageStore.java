@@ -1,0 +1,151 @@
+package dev.holdfast.storage.image;
+
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.manifest.BlockHash;
+import dev.holdfast.storage.manifest.Entry.Image;
+import dev.holdfast.storage.manifest.InvalidManifest;
+import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.VolumeLayout;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The blocks of all images of one volume. One thread writes at a time; whoever holds a snapshot may read it meanwhile. */
+public final class ImageStore {
+
+    /** Stays free: the node's log may be on the same file system. */
+    private static final long RESERVE = 512L << 20;
+
+    private final VolumeLayout layout;
+    private final Supplier<List<Image>> drafts;
+    private final ReentrantLock writing = new ReentrantLock();
+
+    /** Indexes that perhaps no snapshot names. */
+    private final Set<Path> candidates = ConcurrentHashMap.newKeySet();
+
+    private boolean listed;
+
+    /** @param drafts images that stay although no snapshot names them; they grow in number only under {@link #lock} */
+    public ImageStore(VolumeLayout layout, Supplier<List<Image>> drafts) {
+        this.layout = layout;
+        this.drafts = drafts;
+    }
+
+    /** The right to write. To be held until a manifest names what was written. */
+    public Closeable lock() throws IOException {
+        try {
+            writing.lockInterruptibly();
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+        try {
+            sweep();
+        } catch (IOException | RuntimeException failed) {
+            writing.unlock();
+            throw failed;
+        }
+        return writing::unlock;
+    }
+
+    /** To be told once a snapshot or a draft with that image is gone. */
+    public void release(Image image) {
+        indexes(image).forEach(candidates::add);
+    }
+
+    /** Frees what was released, unless somebody writes; the next writer does so then. */
+    public void tidy() {
+        if (writing.tryLock()) {
+            try {
+                sweep();
+            } catch (IOException failed) {
+                // The next writer sweeps first, and fails with the reason if it cannot.
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+
+    PageFolder folder(String image, int page) {
+        return PageFolder.of(layout.images(), image, page);
+    }
+
+    /** Also for an image of zeros: the folder says that the volume has images. */
+    void create() throws IOException {
+        Durable.createDirectory(layout.images());
+    }
+
+    void aboutToWrite(Path index) {
+        candidates.add(index);
+    }
+
+    void requireRoom(long bytes) throws IOException {
+        Failure.requireRoom(layout.folder(), bytes + RESERVE);
+    }
+
+    private Stream<Path> indexes(Image image) {
+        return IntStream.iterate(image.pages().nextData(0), page -> page >= 0, page -> image.pages().nextData(page + 1))
+                .mapToObj(page -> folder(image.path(), page).index(image.page(page)));
+    }
+
+    private void sweep() throws IOException {
+        if (!listed) {
+            listAll();
+        }
+        Set<Path> unused = new HashSet<>(candidates);
+        if (unused.isEmpty()) {
+            return;
+        }
+        candidates.removeAll(unused);
+        // After a failure, all is looked at again.
+        listed = false;
+        drafts.get().stream().flatMap(this::indexes).forEach(unused::remove);
+        for (Path home : Stream.of(layout.snapshots(), layout.replicas()).filter(Files::exists).toList()) {
+            for (Path snapshot : FileTree.children(home)) {
+                imagesOf(snapshot).stream().flatMap(this::indexes).forEach(unused::remove);
+            }
+            // A snapshot that was deleted just now must not return after a power cut.
+            Durable.sync(home);
+        }
+        for (Path index : unused) {
+            Files.deleteIfExists(index);
+        }
+        for (Path page : unused.stream().map(Path::getParent).distinct().toList()) {
+            new PageFolder(page).trim();
+        }
+        listed = true;
+    }
+
+    /** An earlier process may have ended in the middle of a write. */
+    private void listAll() throws IOException {
+        for (Path image : Files.notExists(layout.images()) ? List.<Path>of() : FileTree.children(layout.images())) {
+            for (Path page : FileTree.children(image)) {
+                List<Path> indexes = new PageFolder(page).indexes();
+                candidates.addAll(indexes.isEmpty() ? List.of(new PageFolder(page).index(BlockHash.HOLE)) : indexes);
+            }
+        }
+        listed = true;
+    }
+
+    /** A manifest that merely cannot be read now ends the sweep: its blocks must stay. */
+    private static List<Image> imagesOf(Path snapshot) throws IOException {
+        try {
+            return Stored.open(snapshot).manifest().images();
+        } catch (NoSuchFileException | InvalidManifest noSnapshot) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.holdfast.storage.image;
+
+import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.manifest.BlockHash;
+import dev.holdfast.storage.manifest.Blocks;
+import dev.holdfast.storage.manifest.WrongContent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The files of one page of one image. */
+record PageFolder(Path path) {
+
+    private static final String DATA = "data";
+
+    static PageFolder of(Path images, String image, int page) {
+        return new PageFolder(images.resolve(image).resolve(Integer.toString(page)));
+    }
+
+    Path data() {
+        return path.resolve(DATA);
+    }
+
+    Path index(BlockHash id) {
+        return path.resolve(HexFormat.of().formatHex(id.bytes()));
+    }
+
+    Page read(BlockHash id) throws IOException {
+        return id.equals(BlockHash.HOLE) ? new Page() : Page.read(index(id));
+    }
+
+    List<Path> indexes() throws IOException {
+        return FileTree.children(path).stream().filter(file -> !file.endsWith(DATA)).toList();
+    }
+
+    BitSet usedSlots() throws IOException {
+        BitSet used = new BitSet();
+        for (Path index : indexes()) {
+            try {
+                Page.read(index).addSlotsTo(used);
+            } catch (WrongContent damaged) {
+                // Nobody can read its blocks any more.
+            }
+        }
+        return used;
+    }
+
+    /** Gives the room of all slots back that no index names. */
+    void trim() throws IOException {
+        BitSet used = Files.isDirectory(path) ? usedSlots() : new BitSet();
+        if (used.isEmpty()) {
+            FileTree.delete(path);
+            return;
+        }
+        try (BlockFile data = BlockFile.toWrite(data())) {
+            data.resize((long) used.length() * Blocks.BLOCK);
+            int free = used.nextClearBit(0);
+            while (free < used.length()) {
+                int end = used.nextSetBit(free);
+                data.discard(free, end - free);
+                free = used.nextClearBit(end);
+            }
+        }
+    }
+}
