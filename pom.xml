@@ -67,6 +67,8 @@
     <flink-registry.version>2.3.0</flink-registry.version>
     <jte.version>3.2.5</jte.version>
     <htmx.version>2.0.10</htmx.version>
+    <novnc.version>1.7.0</novnc.version>
+    <xterm.version>6.0.0</xterm.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.15</greenmail.version>
     <axe.version>4.11.1</axe.version>

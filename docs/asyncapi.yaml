@@ -115,6 +115,8 @@ channels:
         $ref: '#/components/messages/guest.commands.StartGuest'
       StopGuest:
         $ref: '#/components/messages/guest.commands.StopGuest'
+      PerformAction:
+        $ref: '#/components/messages/guest.commands.PerformAction'
     bindings:
       kafka:
         topic: guest.commands
@@ -147,6 +149,8 @@ channels:
         $ref: '#/components/messages/guest.reports.GuestAlive'
       ReadinessReport:
         $ref: '#/components/messages/guest.reports.ReadinessReport'
+      ActionPerformed:
+        $ref: '#/components/messages/guest.reports.ActionPerformed'
     bindings:
       kafka:
         topic: guest.reports
@@ -435,6 +439,7 @@ operations:
     messages:
       - $ref: '#/channels/guest.commands/messages/StartGuest'
       - $ref: '#/channels/guest.commands/messages/StopGuest'
+      - $ref: '#/channels/guest.commands/messages/PerformAction'
   sendGuestReports:
     action: send
     channel:
@@ -449,6 +454,7 @@ operations:
       - $ref: '#/channels/guest.reports/messages/GuestHealth'
       - $ref: '#/channels/guest.reports/messages/GuestAlive'
       - $ref: '#/channels/guest.reports/messages/ReadinessReport'
+      - $ref: '#/channels/guest.reports/messages/ActionPerformed'
   sendFenceCommands:
     action: send
     channel:
@@ -742,6 +748,28 @@ components:
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
           bindingVersion: 0.5.0
+    guest.commands.PerformAction:
+      name: PerformAction
+      title: PerformAction
+      summary: The order to do something to one run of a guest, at most once.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.PerformAction
+      payload:
+        $ref: '#/components/schemas/guest.commands-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
     guest.reports.GuestStarted:
       name: GuestStarted
       title: GuestStarted
@@ -886,6 +914,28 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.ReadinessReport
+      payload:
+        $ref: '#/components/schemas/guest.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    guest.reports.ActionPerformed:
+      name: ActionPerformed
+      title: ActionPerformed
+      summary: What came of a PerformAction.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.ActionPerformed
       payload:
         $ref: '#/components/schemas/guest.reports-value'
       bindings:
@@ -2851,8 +2901,8 @@ components:
                                         - name: file
                                           type: string
                                           doc: 'Raw image, by its path in the guest''s data folder. A machine has 1 to 32,
-                                            in boot order. A cdrom may have an absolute path: on a node that lacks it the
-                                            drive is empty, and the start fails only if nothing else boots.'
+                                            in boot order. A cdrom may be `none`, or have an absolute path: on a node that
+                                            lacks it the drive is empty, and the start fails only if nothing else boots.'
                                         - name: bus
                                           type:
                                             type: enum
@@ -3152,7 +3202,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
       x-version: 5
-      x-derived-id: 2037315725
+      x-derived-id: 1259897122
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3584,6 +3634,71 @@ components:
                           - name: label
                             type: string
                             doc: Names the staged data. The node takes no data that has another label, or none.
+                      - type: record
+                        name: TakeSnapshot
+                        doc: Take a snapshot of a guest, and keep it under a name.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: name
+                            type: string
+                            doc: Name of the snapshot.
+                          - name: beforeUpdate
+                            type: boolean
+                            doc: Whether a rollback to it is offered if the guest does not answer after its maintenance.
+                      - type: record
+                        name: DeleteSnapshot
+                        doc: Let a named snapshot expire as any other.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: name
+                            type: string
+                            doc: Name of the snapshot.
+                      - type: record
+                        name: RollBack
+                        doc: Start a guest from a named snapshot. Its present volume becomes a branch.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: name
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name of the snapshot. Null: cancel a rollback that has not happened yet.'
+                            default: null
+                      - type: record
+                        name: RequestAction
+                        doc: Do something to a running guest. It is answered when its node has reported.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: action
+                            type:
+                              type: enum
+                              name: GuestAction
+                              doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES: insert
+                                the discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE: let one viewer
+                                connect to it.'
+                              symbols:
+                                - RESET
+                                - POWER_BUTTON
+                                - DRIVES
+                                - SCREEN
+                                - SERIAL
+                                - LOG
+                                - USAGE
+                            doc: What is to be done.
+                          - name: viewer
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'SHA-256 of the viewer''s public key, in hexadecimal. Null: the action has no viewer.'
+                            default: null
                     doc: What is asked.
                   - name: seen
                     type:
@@ -3662,7 +3777,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
       x-version: 5
-      x-derived-id: 1920119530
+      x-derived-id: 1423342622
       schema:
         type: record
         name: GuestCommandsValue
@@ -4154,8 +4269,8 @@ components:
                                         - name: file
                                           type: string
                                           doc: 'Raw image, by its path in the guest''s data folder. A machine has 1 to 32,
-                                            in boot order. A cdrom may have an absolute path: on a node that lacks it the
-                                            drive is empty, and the start fails only if nothing else boots.'
+                                            in boot order. A cdrom may be `none`, or have an absolute path: on a node that
+                                            lacks it the drive is empty, and the start fails only if nothing else boots.'
                                         - name: bus
                                           type:
                                             type: enum
@@ -4390,6 +4505,12 @@ components:
                             type: long
                             doc: The cluster's greatest epoch when this was ordered. The order is void for a volume that was
                               promoted later.
+                          - name: snapshot
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'For a rollback: id of the snapshot, whose name is then in backup. Null: a backup is restored.'
+                            default: null
                     doc: 'The backup that is to replace its volume first. Null: none.'
                     default: null
                   - name: generationId
@@ -4421,12 +4542,61 @@ components:
                   - name: reason
                     type: string
                     doc: Why, in words, for people.
+              - type: record
+                name: PerformAction
+                doc: The order to do something to one run of a guest, at most once.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: epoch
+                    type: long
+                    doc: The epoch under which it runs.
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: command
+                    type: string
+                    doc: Id of the command that asked for it.
+                  - name: who
+                    type: string
+                    doc: Who asked for it.
+                  - name: action
+                    type:
+                      type: enum
+                      name: GuestAction
+                      doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES: insert the
+                        discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE: let one viewer connect to
+                        it.'
+                      symbols:
+                        - RESET
+                        - POWER_BUTTON
+                        - DRIVES
+                        - SCREEN
+                        - SERIAL
+                        - LOG
+                        - USAGE
+                    doc: What is to be done.
+                  - name: viewer
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'SHA-256 of the viewer''s public key, in hexadecimal. Null: the action has no viewer.'
+                    default: null
+                  - name: disks
+                    type:
+                      type: array
+                      items: MachineDisk
+                    doc: 'For DRIVES: those of the specification. Otherwise none.'
             doc: 'What is said: one of the records this topic carries.'
     guest.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
       x-version: 3
-      x-derived-id: 1706758898
+      x-derived-id: 1282874409
       schema:
         type: record
         name: GuestReportsValue
@@ -4654,6 +4824,34 @@ components:
                       values: string
                     doc: For each guest that cannot start there, what the node lacks apart from memory, as the end of a sentence
                       that begins with the node.
+              - type: record
+                name: ActionPerformed
+                doc: What came of a PerformAction.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: epoch
+                    type: long
+                    doc: The epoch under which it runs.
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: atNs
+                    type: long
+                    doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                  - name: command
+                    type: string
+                    doc: Id of the command that asked for it.
+                  - name: done
+                    type: boolean
+                    doc: Whether it was done.
+                  - name: detail
+                    type: string
+                    doc: The answer to the command.
             doc: 'What is said: one of the records this topic carries.'
     fence.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -5832,7 +6030,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 8
-      x-derived-id: 1319277335
+      x-derived-id: 1325170368
       schema:
         type: record
         name: ClusterEventsValue
@@ -7153,9 +7351,9 @@ components:
                                                 - name: file
                                                   type: string
                                                   doc: 'Raw image, by its path in the guest''s data folder. A machine has
-                                                    1 to 32, in boot order. A cdrom may have an absolute path: on a node that
-                                                    lacks it the drive is empty, and the start fails only if nothing else
-                                                    boots.'
+                                                    1 to 32, in boot order. A cdrom may be `none`, or have an absolute path:
+                                                    on a node that lacks it the drive is empty, and the start fails only if
+                                                    nothing else boots.'
                                                 - name: bus
                                                   type:
                                                     type: enum
@@ -7398,6 +7596,13 @@ components:
                                     type: long
                                     doc: The cluster's greatest epoch when this was ordered. The order is void for a volume
                                       that was promoted later.
+                                  - name: snapshot
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'For a rollback: id of the snapshot, whose name is then in backup. Null: a backup
+                                      is restored.'
+                                    default: null
                             doc: 'The backup that is to replace its volume first. Null: none.'
                             default: null
                           - name: generationId
@@ -9401,13 +9606,133 @@ components:
                           - name: replacement
                             type: VolumeReplacement
                             doc: The order.
+                      - type: record
+                        name: SnapshotNamed
+                        doc: A named snapshot was asked for, or has been taken.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: snapshot
+                            type:
+                              type: record
+                              name: NamedSnapshot
+                              doc: A snapshot that a person took. Retention keeps it until it is deleted.
+                              fields:
+                                - name: name
+                                  type: string
+                                  doc: Name of the snapshot.
+                                - name: command
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: who
+                                  type: string
+                                  doc: Who asked for it.
+                                - name: at
+                                  type:
+                                    type: long
+                                    logicalType: timestamp-millis
+                                  doc: When it was asked for, by that person's wall clock.
+                                - name: beforeUpdate
+                                  type: boolean
+                                  doc: Whether a rollback to it is offered if the guest does not answer after its maintenance.
+                                - name: snapshot
+                                  type:
+                                    - 'null'
+                                    - Snapshot
+                                  doc: 'Its identity. Null: it is still being taken.'
+                                  default: null
+                                - name: nodes
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: The nodes that have reported that they hold it.
+                            doc: It replaces one of the same name.
+                      - type: record
+                        name: SnapshotReleased
+                        doc: A named snapshot is no longer kept.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: name
+                            type: string
+                            doc: Name of the snapshot.
+                          - name: reason
+                            type: string
+                            doc: Why, for people.
+                      - type: record
+                        name: RollbackOrdered
+                        doc: A guest is to start from a named snapshot next time. An earlier such order is void.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: who
+                            type: string
+                            doc: Who asked for it.
+                          - name: replacement
+                            type:
+                              - 'null'
+                              - VolumeReplacement
+                            doc: 'The order. Null: the rollback is cancelled.'
+                            default: null
+                      - type: record
+                        name: PerformAction
+                        doc: The order to do something to one run of a guest, at most once.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: epoch
+                            type: long
+                            doc: The epoch under which it runs.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The incarnation of that node.
+                          - name: command
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: who
+                            type: string
+                            doc: Who asked for it.
+                          - name: action
+                            type:
+                              type: enum
+                              name: GuestAction
+                              doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES: insert
+                                the discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE: let one viewer
+                                connect to it.'
+                              symbols:
+                                - RESET
+                                - POWER_BUTTON
+                                - DRIVES
+                                - SCREEN
+                                - SERIAL
+                                - LOG
+                                - USAGE
+                            doc: What is to be done.
+                          - name: viewer
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'SHA-256 of the viewer''s public key, in hexadecimal. Null: the action has no viewer.'
+                            default: null
+                          - name: disks
+                            type:
+                              type: array
+                              items: MachineDisk
+                            doc: 'For DRIVES: those of the specification. Otherwise none.'
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 8
-      x-derived-id: 1556748102
+      x-derived-id: 1769338571
       schema:
         type: record
         name: ClusterStateValue
@@ -11361,8 +11686,8 @@ components:
                                         - name: file
                                           type: string
                                           doc: 'Raw image, by its path in the guest''s data folder. A machine has 1 to 32,
-                                            in boot order. A cdrom may have an absolute path: on a node that lacks it the
-                                            drive is empty, and the start fails only if nothing else boots.'
+                                            in boot order. A cdrom may be `none`, or have an absolute path: on a node that
+                                            lacks it the drive is empty, and the start fails only if nothing else boots.'
                                         - name: bus
                                           type:
                                             type: enum
@@ -12621,6 +12946,12 @@ components:
                             type: long
                             doc: The cluster's greatest epoch when this was ordered. The order is void for a volume that was
                               promoted later.
+                          - name: snapshot
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'For a rollback: id of the snapshot, whose name is then in backup. Null: a backup is restored.'
+                            default: null
                     doc: 'The backup that is to replace its volume, until a start is confirmed. Null: none.'
                     default: null
                   - name: generationId
@@ -12630,12 +12961,50 @@ components:
                     doc: 'Of a machine with a uuid. It changes whenever the machine may have gone back in time. Null: it has
                       none.'
                     default: null
+                  - name: snapshots
+                    type:
+                      type: array
+                      items:
+                        type: record
+                        name: NamedSnapshot
+                        doc: A snapshot that a person took. Retention keeps it until it is deleted.
+                        fields:
+                          - name: name
+                            type: string
+                            doc: Name of the snapshot.
+                          - name: command
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: who
+                            type: string
+                            doc: Who asked for it.
+                          - name: at
+                            type:
+                              type: long
+                              logicalType: timestamp-millis
+                            doc: When it was asked for, by that person's wall clock.
+                          - name: beforeUpdate
+                            type: boolean
+                            doc: Whether a rollback to it is offered if the guest does not answer after its maintenance.
+                          - name: snapshot
+                            type:
+                              - 'null'
+                              - Snapshot
+                            doc: 'Its identity. Null: it is still being taken.'
+                            default: null
+                          - name: nodes
+                            type:
+                              type: array
+                              items: string
+                            doc: The nodes that have reported that they hold it.
+                    doc: The snapshots that people took, oldest first.
+                    default: []
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 8
-      x-derived-id: 1997864189
+      x-derived-id: 1692750834
       schema:
         type: record
         name: AuditJournalValue
@@ -14035,9 +14404,9 @@ components:
                                                       - name: file
                                                         type: string
                                                         doc: 'Raw image, by its path in the guest''s data folder. A machine
-                                                          has 1 to 32, in boot order. A cdrom may have an absolute path: on
-                                                          a node that lacks it the drive is empty, and the start fails only
-                                                          if nothing else boots.'
+                                                          has 1 to 32, in boot order. A cdrom may be `none`, or have an absolute
+                                                          path: on a node that lacks it the drive is empty, and the start
+                                                          fails only if nothing else boots.'
                                                       - name: bus
                                                         type:
                                                           type: enum
@@ -14285,6 +14654,13 @@ components:
                                           type: long
                                           doc: The cluster's greatest epoch when this was ordered. The order is void for a
                                             volume that was promoted later.
+                                        - name: snapshot
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'For a rollback: id of the snapshot, whose name is then in backup. Null: a
+                                            backup is restored.'
+                                          default: null
                                   doc: 'The backup that is to replace its volume first. Null: none.'
                                   default: null
                                 - name: generationId
@@ -16300,6 +16676,126 @@ components:
                                 - name: replacement
                                   type: VolumeReplacement
                                   doc: The order.
+                            - type: record
+                              name: SnapshotNamed
+                              doc: A named snapshot was asked for, or has been taken.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: snapshot
+                                  type:
+                                    type: record
+                                    name: NamedSnapshot
+                                    doc: A snapshot that a person took. Retention keeps it until it is deleted.
+                                    fields:
+                                      - name: name
+                                        type: string
+                                        doc: Name of the snapshot.
+                                      - name: command
+                                        type: string
+                                        doc: Id of the command that asked for it.
+                                      - name: who
+                                        type: string
+                                        doc: Who asked for it.
+                                      - name: at
+                                        type:
+                                          type: long
+                                          logicalType: timestamp-millis
+                                        doc: When it was asked for, by that person's wall clock.
+                                      - name: beforeUpdate
+                                        type: boolean
+                                        doc: Whether a rollback to it is offered if the guest does not answer after its maintenance.
+                                      - name: snapshot
+                                        type:
+                                          - 'null'
+                                          - Snapshot
+                                        doc: 'Its identity. Null: it is still being taken.'
+                                        default: null
+                                      - name: nodes
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: The nodes that have reported that they hold it.
+                                  doc: It replaces one of the same name.
+                            - type: record
+                              name: SnapshotReleased
+                              doc: A named snapshot is no longer kept.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: name
+                                  type: string
+                                  doc: Name of the snapshot.
+                                - name: reason
+                                  type: string
+                                  doc: Why, for people.
+                            - type: record
+                              name: RollbackOrdered
+                              doc: A guest is to start from a named snapshot next time. An earlier such order is void.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: who
+                                  type: string
+                                  doc: Who asked for it.
+                                - name: replacement
+                                  type:
+                                    - 'null'
+                                    - VolumeReplacement
+                                  doc: 'The order. Null: the rollback is cancelled.'
+                                  default: null
+                            - type: record
+                              name: PerformAction
+                              doc: The order to do something to one run of a guest, at most once.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: epoch
+                                  type: long
+                                  doc: The epoch under which it runs.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The incarnation of that node.
+                                - name: command
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: who
+                                  type: string
+                                  doc: Who asked for it.
+                                - name: action
+                                  type:
+                                    type: enum
+                                    name: GuestAction
+                                    doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES:
+                                      insert the discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE:
+                                      let one viewer connect to it.'
+                                    symbols:
+                                      - RESET
+                                      - POWER_BUTTON
+                                      - DRIVES
+                                      - SCREEN
+                                      - SERIAL
+                                      - LOG
+                                      - USAGE
+                                  doc: What is to be done.
+                                - name: viewer
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'SHA-256 of the viewer''s public key, in hexadecimal. Null: the action has no viewer.'
+                                  default: null
+                                - name: disks
+                                  type:
+                                    type: array
+                                    items: MachineDisk
+                                  doc: 'For DRIVES: those of the specification. Otherwise none.'
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -10,6 +10,7 @@
   <div class="stack">
     $unsafe{screen.html("subject")}
     $unsafe{screen.html("needs")}
+    $unsafe{screen.html("manage")}
     <section id="copies" class="panel" aria-labelledby="copies-h">
       <h2 id="copies-h">Copies</h2>
       $unsafe{screen.html("copy-list")}

@@ -1,3 +1,4 @@
+@import dev.holdfast.console.manage.Task
 @import dev.holdfast.console.page.Address
 @import dev.holdfast.console.page.Frame
 @import dev.holdfast.console.page.Screen
@@ -23,6 +24,9 @@
       @endfor
     </nav>
     $unsafe{screen.html(address.path().equals("/guests") ? "guest-list" : "copy-list")}
+  @endif
+  @if(address.path().equals("/guests") && address.at() == null)
+    @template.page.buttons(buttons = Task.buttons(null, frame.visitor()))
   @endif
 </section>
 `)

@@ -3,6 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
+import dev.holdfast.host.network.Duplex;
 import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.operations.local.Waiting;
@@ -55,6 +56,10 @@ class VirtualMachineIT {
             assertThat(cluster.load().check(CHECK).rowsLost()).as("rows lost in an orderly move").isZero();
             assertThat(cluster.events(RunnerDischarged.class)).anyMatch(event -> event.summary().contains("its memory was saved"));
 
+            type(cluster, "echo whole > /disk/chart; sync");
+            cluster.holdfast(0, "guest", "snapshot", MACHINE.name(), "whole");
+            type(cluster, "echo broken > /disk/chart; sync");
+
             String second = cluster.owner();
             long before = System.nanoTime();
             assertThat(cluster.holdfast(0, "replicate", "now", MACHINE.name()))
@@ -67,6 +72,11 @@ class VirtualMachineIT {
             assertThat(report.firstLostAt()).as("what was acknowledged before the newest copy is there")
                     .satisfiesAnyOf(none -> assertThat(none).isEmpty(), at -> assertThat(at.get() - before).isPositive());
             assertThat(cluster.holdfast(0, "receipt", MACHINE.name())).contains("data loss");
+
+            long epoch = cluster.epoch();
+            cluster.holdfast(0, "guest", "rollback", MACHINE.name(), "whole", "--yes");
+            cluster.awaitAnsweringAgain(epoch);
+            assertThat(type(cluster, "cat /disk/chart")).as("a snapshot outlives its node").contains("whole");
 
             String third = cluster.owner();
             NodeProcess guard = cluster.processes().node(third).processes().stream()
@@ -148,7 +158,7 @@ class VirtualMachineIT {
         assertThat(RunningMachine.find(MACHINE.name())).contains(sockets);
         type(sockets, "echo hello");
 
-        try (ScreenRelay relay = new ScreenRelay(sockets.screen())) {
+        try (ScreenRelay relay = new ScreenRelay(() -> Duplex.ofUnixSocket(sockets.screen()))) {
             Thread.ofVirtual().start(() -> {
                 try {
                     relay.serve();

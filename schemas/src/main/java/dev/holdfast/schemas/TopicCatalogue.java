@@ -72,7 +72,7 @@ public final class TopicCatalogue {
             "Orders to start and stop guests, each to one incarnation of one node.",
             false,
             false,
-            List.of("StartGuest", "StopGuest"),
+            List.of("StartGuest", "StopGuest", "PerformAction"),
             EVENTS,
             byBroker(all(), OUTPUT_BYTES));
 
@@ -83,7 +83,8 @@ public final class TopicCatalogue {
             "What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests a node could start.",
             false,
             false,
-            List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth", "GuestAlive", "ReadinessReport"),
+            List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth", "GuestAlive", "ReadinessReport",
+                    "ActionPerformed"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 

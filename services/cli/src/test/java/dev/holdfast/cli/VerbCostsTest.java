@@ -33,10 +33,11 @@ class VerbCostsTest {
             WARNS,
             "node kill, node remove, node replace, guest start, guest ignore, guest switchover, replicate pause",
             "warns by the forecast for the new specification",
-            "guest add, guest set, guest import",
+            "guest add, guest set, guest import, guest create",
             MEANS_IT,
             """
             down, security enable, fence confirm, guest stop, guest disable, guest remove, guest rename, guest clear,
+            guest rollback, guest reset, guest power-button,
             guest accept-loss, accept-loss, backup restore, links cut, links silence, links delay""",
             FREE,
             """
@@ -45,6 +46,7 @@ class VerbCostsTest {
             trouble list, trouble claim, trouble release, node list, node run, node ssh-key, node start, node add,
             fence set, fence secret, fence list, fence check, fence on, fence unset,
             guest list, guest show, guest console, guest maintenance,
+            guest snapshot, guest snapshots, guest clone, guest disc, guest add-disk, guest log,
             replicas, replicas drop, replicate now, replicate resume,
             backup target set, backup target check, backup target list, backup target renew, backup now, backup prove,
             backup list, backup proofs, backup ls, backup get, backup thin, backup space,

@@ -18,6 +18,7 @@ import dev.holdfast.console.login.LeastRights;
 import dev.holdfast.console.login.LoginMethod;
 import dev.holdfast.console.login.OnePassword;
 import dev.holdfast.console.login.Sessions;
+import dev.holdfast.console.manage.Jobs;
 import dev.holdfast.console.sites.Sites;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
@@ -83,7 +84,7 @@ public final class Console implements AutoCloseable {
             JournalPast past = JournalPast.open(first, reading, live);
             console.closing.push(past::close);
             ProofController.Ledgers ledgers = ProofController.Ledgers.of(reading, past);
-            console.serve(first.clusterId(), accounts, first, live, past, ledgers, new Acts());
+            console.serve(first.clusterId(), accounts, first, live, past, ledgers, new Acts(), new Jobs(folder.root()));
         });
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.recovery;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.lookup.Lack;
@@ -88,7 +89,7 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
             letIn(machine.account(), sockets.folder(), true);
         }
         Map<String, String> environment = new GuestSecrets().environment(spec.environmentWith(values));
-        machine.missingDiscs().forEach(disc -> sayEmptyDrive(spec, node, disc));
+        machine.missingDiscs().stream().filter(disc -> !disc.equals(MachineDisk.NO_DISC)).forEach(disc -> sayEmptyDrive(spec, node, disc));
         // Last of all: it is gone from here on, whatever becomes of the start.
         InputStream memory = node.moves().take(order, machine.likeness(), node.volumes()).orElse(null);
         List<String> command =
@@ -113,7 +114,7 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
     }
 
     private static Path log(GuestSpec spec, NodeFacts node) {
-        return node.logs().resolve("guest-" + spec.name() + ".log").toAbsolutePath();
+        return node.logOf(spec.name());
     }
 
     /** Without the right to change the user, the guard refuses the start, and says why. */

@@ -1,5 +1,6 @@
 package dev.holdfast.recovery;
 
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
@@ -58,4 +59,7 @@ public interface GuestVolumes {
 
     /** A machine writes no more; these are the blocks of a disk that it wrote since each mark. */
     default void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {}
+
+    /** Carries out the rollback that a start names. The guest must not run. */
+    void rollBack(GuestEvent.StartGuest start) throws IOException;
 }

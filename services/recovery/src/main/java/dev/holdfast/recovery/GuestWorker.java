@@ -141,7 +141,9 @@ final class GuestWorker implements AutoCloseable {
             return;
         }
         String volume = order.spec().storageName();
-        if (!order.newVolume()) {
+        if (order.replacement() != null && order.replacement().snapshot() != null) {
+            node.volumes().rollBack(order);
+        } else if (!order.newVolume()) {
             node.volumes().replace(volume, order.replacement());
         }
         Optional<GuestVolumes.Problem> problem =

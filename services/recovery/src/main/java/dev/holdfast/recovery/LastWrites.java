@@ -1,15 +1,14 @@
 package dev.holdfast.recovery;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.host.process.Deadline;
+import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -34,12 +33,12 @@ record LastWrites(StartGuest start, MachineSockets sockets, GuestVolumes volumes
     }
 
     private Void save() throws IOException {
-        List<MachineDisk> disks = start.spec().machine().disks();
         try (MonitorDialog qemu = new MonitorDialog(sockets.copies(), WITHIN)) {
-            for (int i = 0; i < disks.size(); i++) {
-                Map<String, BitSet> written = new DirtyBitmaps(qemu, "disk" + i).read(sockets.bitmaps());
+            for (var disk :
+                    new RunningDrives(start.spec().machine(), sockets).disks().entrySet()) {
+                Map<String, BitSet> written = new DirtyBitmaps(qemu, disk.getValue()).read(sockets.bitmaps());
                 if (!written.isEmpty()) {
-                    volumes.machineStopped(start.spec().storageName(), disks.get(i).file(), written);
+                    volumes.machineStopped(start.spec().storageName(), disk.getKey(), written);
                 }
             }
         }

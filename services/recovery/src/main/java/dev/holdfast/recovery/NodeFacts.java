@@ -46,4 +46,9 @@ public record NodeFacts(
                 node, incarnation, machine, volumes, run, machineId, logs, placeholders, known, nodes, moves,
                 () -> open.getAsBoolean() && armed.getAsBoolean());
     }
+
+    /** Where the output of a guest goes. */
+    public Path logOf(String guest) {
+        return logs.resolve("guest-" + guest + ".log").toAbsolutePath();
+    }
 }

@@ -1,25 +1,30 @@
 package dev.holdfast.recovery;
 
 import dev.holdfast.core.agent.RunningGuests;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.encoding.Received;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.messaging.ReadingLoop;
-import dev.holdfast.encoding.Received;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.recovery.action.GuestActions;
+import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +52,7 @@ public final class RecoveryService implements AutoCloseable {
 
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final long TIDY_SECONDS = 10;
+    private static final long SAMPLE_SECONDS = 20;
 
     private final NodeFacts node;
     private final NodeFacts facts;
@@ -58,11 +64,15 @@ public final class RecoveryService implements AutoCloseable {
     private final FloorFile floors;
     private final Supplier<Duration> clock;
     private final Duration checkIn;
+    private final ViewerPort viewers;
+    private final GuestActions actions;
     private final Map<String, GuestWorker> workers = new ConcurrentHashMap<>();
     /** Of each guest by its last start. */
     private final Map<String, Duration> graces = new ConcurrentHashMap<>();
     private volatile boolean stopping;
     private final ReadingLoop loop;
+    /** Apart from the loop, which must never wait for a disk. */
+    private final ExecutorService claims = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("actions").factory());
     /** Not the thread of the loop: while a disk hangs the guard must go on hearing from that one. */
     private final ScheduledExecutorService tidying =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("old-memories").daemon().factory());
@@ -79,7 +89,10 @@ public final class RecoveryService implements AutoCloseable {
             TopicWriter<GuestReport> reports,
             RunningGuests running,
             Supplier<Duration> clock,
-            Duration checkIn) {
+            Duration checkIn,
+            ViewerPort viewers) {
+        this.viewers = viewers;
+        this.actions = new GuestActions(node, viewers);
         this.node = node;
         this.facts = node.onlyWhile(() -> !stopping);
         this.guard = guard;
@@ -104,6 +117,7 @@ public final class RecoveryService implements AutoCloseable {
         consumer.assign(List.of(COMMANDS));
         consumer.seek(COMMANDS, from);
         loop.begin();
+        tidying.scheduleWithFixedDelay(() -> actions.sampleUsage(guard), SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
         tidying.scheduleWithFixedDelay(
                 () -> node.moves().tidy(node.known()), TIDY_SECONDS, TIDY_SECONDS, TimeUnit.SECONDS);
     }
@@ -118,7 +132,9 @@ public final class RecoveryService implements AutoCloseable {
             case Received.Message message -> {
                 boolean mine = message.body() instanceof GuestOrder order && order.node().equals(node.node())
                         && order.incarnation().equals(node.incarnation());
-                if (mine) {
+                if (mine && message.body() instanceof GuestEvent.PerformAction action) {
+                    claims.execute(() -> begin(action, message.origin().offset()));
+                } else if (mine) {
                     carryOut((GuestOrder) message.body());
                 } else if (message.body() instanceof StartGuest elsewhere) {
                     node.moves().startsElsewhere(elsewhere.guest());
@@ -136,11 +152,36 @@ public final class RecoveryService implements AutoCloseable {
         switch (order) {
             case StartGuest start -> {
                 graces.put(start.guest(), start.spec().stopGrace());
+                actions.hear(start);
                 worker.onStart(start);
             }
             case StopGuest stop -> worker.onStop(stop);
             default -> LOG.warn("ignored a command that is not for recovery: {}", order.summary());
         }
+    }
+
+    private void begin(GuestEvent.PerformAction order, long offset) {
+        try {
+            if (actions.claim(offset)) {
+                LOG.info("{}", order.summary());
+                Thread.ofPlatform().name("action-" + order.guest()).daemon().start(() -> perform(order));
+            }
+        } catch (IOException failed) {
+            report(order, false, "nothing was done: " + failed.getMessage());
+        }
+    }
+
+    private void perform(GuestEvent.PerformAction order) {
+        try {
+            report(order, true, actions.perform(order));
+        } catch (IOException | RuntimeException failed) {
+            report(order, false, order.guest() + " on " + order.node() + ": " + failed.getMessage());
+        }
+    }
+
+    private void report(GuestEvent.PerformAction order, boolean done, String detail) {
+        reports.file(new GuestReport.ActionPerformed(
+                order.guest(), order.epoch(), order.node(), order.incarnation(), clock.get(), order.command(), done, detail));
     }
 
     private GuestWorker worker(String guest) {
@@ -178,6 +219,8 @@ public final class RecoveryService implements AutoCloseable {
     public void close() {
         loop.close();
         tidying.shutdownNow();
+        claims.shutdownNow();
+        viewers.close();
         workers.values().forEach(GuestWorker::close);
         reports.close();
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.recovery;
 
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
@@ -50,5 +51,10 @@ record PromotedVolumes(long epoch, Snapshot newest) implements GuestVolumes {
     @Override
     public void started(String guest) {
         // It has run before.
+    }
+
+    @Override
+    public void rollBack(GuestEvent.StartGuest start) {
+        throw new UnsupportedOperationException();
     }
 }

@@ -13,6 +13,7 @@ import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.qemu.monitor.MemoryFolder;
+import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class RecoveryServiceTest {
                 GuardClient client = GuardClient.connect(folder, "recovery", new GuardListener() { });
                 RecoveryService service = new RecoveryService(
                         node(), client, consumer, new RecordDecoder(Codecs.derivingIds()), null, new RunningGuests(),
-                        () -> Duration.ZERO, Duration.ofMillis(10))) {
+                        () -> Duration.ZERO, Duration.ofMillis(10), new ViewerPort(null))) {
             service.begin(3);
 
             assertThat(checkedIn.await(20, TimeUnit.SECONDS)).isTrue();

@@ -14,6 +14,7 @@ import dev.holdfast.host.process.ShortCommand;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.RunningDisks;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +77,7 @@ final class GuardedRun implements OwnedProcess {
     }
 
     @Override
-    public RunningDisks disks() {
+    public RunningDisks disks() throws IOException {
         MachineSpec machine = start.spec().machine();
         return machine == null ? null : new QemuDisks(machine, MachineSockets.of(guard.runFolder(), start.guest()), pauses);
     }

@@ -17,7 +17,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,6 +64,7 @@ final class OwnedGuest implements AutoCloseable {
     private final Supplier<Duration> clock;
     private final Consumer<ReplicaReport> reports;
     private final Function<String, TargetFeed> feeds;
+    private final Runnable retention;
     private final Map<String, TargetFeed> targets = new LinkedHashMap<>();
     private final Deque<String> asked = new ArrayDeque<>();
     private SnapshotPlan plan;
@@ -80,6 +80,7 @@ final class OwnedGuest implements AutoCloseable {
      *
      * @param clock the node's witness clock
      * @param feeds makes what sends to a target
+     * @param retention deletes old snapshots
      */
     OwnedGuest(
             StartGuest start,
@@ -88,7 +89,8 @@ final class OwnedGuest implements AutoCloseable {
             VolumeDriver driver,
             Supplier<Duration> clock,
             Consumer<ReplicaReport> reports,
-            Function<String, TargetFeed> feeds) {
+            Function<String, TargetFeed> feeds,
+            Runnable retention) {
         this.start = start;
         this.owner = owner;
         this.process = process;
@@ -96,6 +98,7 @@ final class OwnedGuest implements AutoCloseable {
         this.clock = clock;
         this.reports = reports;
         this.feeds = feeds;
+        this.retention = retention;
         this.thread = Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
     }
 
@@ -214,7 +217,7 @@ final class OwnedGuest implements AutoCloseable {
                 String hookFailure = pause instanceof HookedPause hooked ? hooked.failure() : null;
                 taken(taken.snapshot().snapshot(), paused ? taken.pause() : Duration.ZERO, command,
                         problem(taken.leftOut(), hookFailure));
-                retain();
+                retention.run();
             }
             case SnapshotOutcome.Dropped drop ->
                 dropped(paused ? drop.pause() : Duration.ZERO, drop.detail(), command);
@@ -242,14 +245,6 @@ final class OwnedGuest implements AutoCloseable {
 
     private Duration next() {
         return held || ended || plan == null ? null : plan.due();
-    }
-
-    private void retain() {
-        try {
-            driver.retain(volume(), policy().keep(), Set.of());
-        } catch (IOException failed) {
-            LOG.warn("old snapshots of {} were not removed: {}", start.guest(), failed.getMessage());
-        }
     }
 
     private synchronized void dropped(Duration pause, String reason, String command) {

@@ -2,6 +2,7 @@ package dev.holdfast.replication;
 
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.RunningDisks;
+import java.io.IOException;
 import java.time.Duration;
 
 /** The processes of one run of a guest, as its replication needs them. */
@@ -32,7 +33,7 @@ interface OwnedProcess {
     Pause pause();
 
     /** The disks of a virtual machine that can copy them while it runs; null for any other guest. */
-    default RunningDisks disks() {
+    default RunningDisks disks() throws IOException {
         return null;
     }
 

@@ -1,9 +1,9 @@
 package dev.holdfast.replication;
 
-import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
+import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,17 +30,14 @@ final class QemuDisks implements TrackedDisks {
     private final Path socket;
     private final PauseLog pauses;
     /** QEMU's name of each disk, by its file. */
-    private final Map<String, String> devices = new LinkedHashMap<>();
+    private final Map<String, String> devices;
+    private final RunningDrives drives;
 
-    QemuDisks(MachineSpec machine, MachineSockets sockets, PauseLog pauses) {
+    QemuDisks(MachineSpec machine, MachineSockets sockets, PauseLog pauses) throws IOException {
         this.pauses = pauses;
         this.socket = sockets.copies();
-        for (int i = 0; i < machine.disks().size(); i++) {
-            MachineDisk disk = machine.disks().get(i);
-            if (disk.kind() == MachineDisk.Kind.DISK) {
-                devices.put(Path.of(disk.file()).normalize().toString(), "disk" + i);
-            }
-        }
+        this.drives = new RunningDrives(machine, sockets);
+        this.devices = drives.disks();
     }
 
     @Override
@@ -79,8 +75,19 @@ final class QemuDisks implements TrackedDisks {
     @Override
     public Optional<Copying> open(Snapshot base, Map<String, String> since) throws IOException {
         String ofBase = base == null ? "-" : TrackedDisks.markOf(base.epoch(), base.sequence());
-        return Files.exists(socket)
-                ? Optional.of(QemuCopying.begin(connect(), devices, file -> since.getOrDefault(file, ofBase), pauses))
-                : Optional.empty();
+        if (!Files.exists(socket)) {
+            return Optional.empty();
+        }
+        Copying copying = QemuCopying.begin(connect(), devices, file -> since.getOrDefault(file, ofBase), pauses);
+        try {
+            // From here on none can be added: that needs the same socket.
+            if (!drives.disks().equals(devices)) {
+                throw new IOException("a disk was added meanwhile");
+            }
+        } catch (IOException failed) {
+            copying.close();
+            throw failed;
+        }
+        return Optional.of(copying);
     }
 }

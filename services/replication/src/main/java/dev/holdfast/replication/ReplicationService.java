@@ -88,6 +88,7 @@ public final class ReplicationService implements AutoCloseable {
     private final LastIncrement lastIncrement;
     private final ReportWriter<ReplicaReport> reports;
     private final FoundBranches branches;
+    private final KeptSnapshots kept;
     private final InetSocketAddress listen;
     private final Admission admission;
     private final Duration stallLimit;
@@ -157,6 +158,7 @@ public final class ReplicationService implements AutoCloseable {
         this.clock = clock;
         this.placeholders = placeholders;
         this.known = known;
+        this.kept = new KeptSnapshots(known, clock);
         this.carried = report -> reports.carries(report);
         this.lastIncrement = new LastIncrement(owner, driver, clock, sender, memory, this.reports::file);
         this.consumer = consumer;
@@ -209,6 +211,9 @@ public final class ReplicationService implements AutoCloseable {
 
     private void take(Received received) {
         noteStart(received);
+        if (received instanceof Received.Message message && message.body() instanceof ReplicateNow now) {
+            kept.hear(now);
+        }
         if (received instanceof Received.Message message && message.body() instanceof GuestOrder order
                 && order.node().equals(node) && order.incarnation().equals(incarnation)) {
             carryOut(order);
@@ -224,7 +229,7 @@ public final class ReplicationService implements AutoCloseable {
                 branches.tell(kept.hello().volume(), kept.aside());
             }
             case ReceiveEvent.Answered answered -> policy(answered.guest())
-                    .ifPresent(policy -> retain(answered.volume(), policy.keepTargets()));
+                    .ifPresent(policy -> retain(answered.guest(), answered.volume(), policy.keepTargets()));
             case ReceiveEvent.Refused refused ->
                 LOG.info("refused to receive from {}: {}", refused.from(), refused.refusal().detail());
             case ReceiveEvent.Failed failed ->
@@ -262,9 +267,12 @@ public final class ReplicationService implements AutoCloseable {
         return known.apply(guest).map(state -> state.spec().replication());
     }
 
-    private void retain(String guest, int keep) {
+    private void retain(String guest, String volume, int keep) {
         try {
-            driver.retain(guest, keep, Set.of());
+            Optional<Set<String>> named = kept.ids(guest);
+            if (named.isPresent()) {
+                driver.retain(volume, keep, named.get());
+            }
         } catch (IOException failed) {
             LOG.warn("old snapshots of {} were not removed: {}", guest, failed.getMessage());
         }
@@ -348,7 +356,8 @@ public final class ReplicationService implements AutoCloseable {
             LOG.warn("cannot tell which snapshot {} started from: {}", start.guest(), unreadable.getMessage());
         }
         GuardedRun run = new GuardedRun(start, guard, placeholders);
-        OwnedGuest now = new OwnedGuest(start, owner, run, driver, clock, reports::file, peer -> feed(start, peer));
+        OwnedGuest now = new OwnedGuest(start, owner, run, driver, clock, reports::file, peer -> feed(start, peer),
+                () -> retain(start.guest(), volume, start.spec().replication().keep()));
         now.replicateTo(targets(start.guest()));
         HoldReplication hold = holds.get(start.guest());
         // The two come on different topics; an order about a run is always given after the order to start it.
@@ -371,9 +380,9 @@ public final class ReplicationService implements AutoCloseable {
 
     /** Sends a guest's snapshots to a node, from the next one that is taken. */
     private TargetFeed feed(StartGuest start, String peer) {
-        return new TargetFeed(
-                start.guest(), owner, peer, start.spec().replication().interval(), sender.from(start.spec().storageName()),
-                reports::file, clock);
+        SnapshotSender namedFirst = new NamedFirstSender(
+                sender.from(start.spec().storageName(), start.epoch()), () -> kept.missing(start.guest(), node, peer), clock);
+        return new TargetFeed(start.guest(), owner, peer, start.spec().replication().interval(), namedFirst, reports::file, clock);
     }
 
     /** By the newest specification, not that of the start: placement counts on a change at once. */
@@ -416,7 +425,7 @@ public final class ReplicationService implements AutoCloseable {
                 guest.endSchedule(UNDER_WAY);
             }
             lastIncrement.carryOut(order, started.get(order.storageName()), () -> mayRun(order));
-            policy(order.guest()).ifPresent(policy -> retain(order.storageName(), policy.keep()));
+            policy(order.guest()).ifPresent(policy -> retain(order.guest(), order.storageName(), policy.keep()));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }

@@ -61,31 +61,36 @@ public final class RoutedSender implements SnapshotSender {
 
     @Override
     public Sent send(String guest, Snapshot snapshot, String target, Consumer<Progress> progress) {
-        return send(guest, guest, snapshot, target, progress);
+        return send(guest, guest, snapshot.epoch(), snapshot, target, progress);
     }
 
     @Override
     public SnapshotSender from(String volume) {
-        return (guest, snapshot, target, progress) -> send(guest, volume, snapshot, target, progress);
+        return (guest, snapshot, target, progress) -> send(guest, volume, snapshot.epoch(), snapshot, target, progress);
     }
 
-    private Sent send(String guest, String volume, Snapshot snapshot, String target, Consumer<Progress> progress) {
+    @Override
+    public SnapshotSender from(String volume, long epoch) {
+        return (guest, snapshot, target, progress) -> send(guest, volume, epoch, snapshot, target, progress);
+    }
+
+    private Sent send(String guest, String volume, long epoch, Snapshot snapshot, String target, Consumer<Progress> progress) {
         Optional<Incarnation> known = incarnations.apply(target);
         if (known.isEmpty()) {
             return new Sent.Failed(target + " has sent no heartbeat since this node started");
         }
         try {
             Hello hello = new Hello(
-                    guest, snapshot.epoch(), node, incarnation, target, known.get(), snapshot.id(),
-                    sender.bases(volume, snapshot.id()), beginnings.of(volume, snapshot.epoch()), volume);
+                    guest, epoch, node, incarnation, target, known.get(), snapshot.id(),
+                    sender.bases(volume, snapshot.id()), beginnings.of(volume, epoch), volume);
             return switch (sender.send(routes.apply(target), hello, progress)) {
                 case SendOutcome.Stored stored when stored.snapshot().id().equals(snapshot.id()) ->
                     new Sent.Arrived(stored.bytes());
                 // The rest of an older one, whose transfer had been cut: this one comes now.
-                case SendOutcome.Stored older -> send(guest, volume, snapshot, target, progress);
+                case SendOutcome.Stored older -> send(guest, volume, epoch, snapshot, target, progress);
                 case SendOutcome.Unusable kept when kept.snapshot().id().equals(snapshot.id()) ->
                     new Sent.Unusable(kept.detail());
-                case SendOutcome.Unusable older -> send(guest, volume, snapshot, target, progress);
+                case SendOutcome.Unusable older -> send(guest, volume, epoch, snapshot, target, progress);
                 case SendOutcome.Refused refused -> new Sent.Failed(refused.refusal().detail());
                 case SendOutcome.Failed failed -> new Sent.Failed(failed.reason() + ": " + failed.detail());
             };

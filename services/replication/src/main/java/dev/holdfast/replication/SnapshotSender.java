@@ -30,6 +30,11 @@ public interface SnapshotSender {
         return this;
     }
 
+    /** The same for one run, which may also send snapshots of earlier epochs. */
+    default SnapshotSender from(String volume, long epoch) {
+        return from(volume);
+    }
+
     /**
      * Returns when the target has answered or cannot be reached; never throws for what the network does.
      *

@@ -38,7 +38,7 @@ class AtomicSnapshotTest {
         BlockingQueue<ReplicaReport> reports = new LinkedBlockingQueue<>();
         try (OwnedGuest guest = new OwnedGuest(
                 start(), new Owner("a", Store.LIFE), running(done), atomic(store.driver), () -> HOUR, reports::add,
-                peer -> null)) {
+                peer -> null, () -> { })) {
             guest.replicateNow("command-1");
 
             ReplicaReport.SnapshotTaken taken = (ReplicaReport.SnapshotTaken) reports.poll(1, TimeUnit.MINUTES);

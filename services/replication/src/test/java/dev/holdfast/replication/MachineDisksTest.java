@@ -310,13 +310,13 @@ class MachineDisksTest {
         assertThat(ahead).as("%d and %d", counters[0], counters[1]).isBetween(0, 1);
     }
 
-    private SnapshotOutcome.Taken taken(int sequence) {
+    private SnapshotOutcome.Taken taken(int sequence) throws IOException {
         SnapshotOutcome outcome = store.driver.snapshot(store.request(1, sequence, pause, disks()));
         assertThat(outcome).isInstanceOf(SnapshotOutcome.Taken.class);
         return (SnapshotOutcome.Taken) outcome;
     }
 
-    private QemuDisks disks() {
+    private QemuDisks disks() throws IOException {
         return new QemuDisks(guest(null, null).machine(), sockets, new PauseLog(folder, "vm", 1));
     }
 

@@ -69,7 +69,7 @@ class OwnedGuestTest {
             }
         };
         guest = new OwnedGuest(start(), OWNER, process, store.driver, now::get, reports::add,
-                peer -> new TargetFeed(Store.GUEST, OWNER, peer, HOUR, sender, reports::add, now::get));
+                peer -> new TargetFeed(Store.GUEST, OWNER, peer, HOUR, sender, reports::add, now::get), () -> { });
         guest.replicateTo(List.of("b"));
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.ReplicaCommand;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
@@ -36,6 +37,7 @@ final class Orders {
                     life.replication.own(start);
                 }
             }
+            case GuestEvent.PerformAction _ -> { }
             case StopGuest stop -> work(stop.guest()).stop(stop);
             case ReplicaCommand command -> {
                 if (command.incarnation().equals(life.incarnation())) {

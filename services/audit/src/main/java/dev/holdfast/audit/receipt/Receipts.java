@@ -240,7 +240,7 @@ public final class Receipts {
     /** Copies go on during an outage, of which the other guests' are none of its business either. */
     static boolean concerns(Event event, String guest, Predicate<String> ranOn) {
         return switch (event) {
-            case GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _, GuestEvent.DropAside _,
+            case GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _, GuestEvent.DropAside _, GuestEvent.PerformAction _,
                     GuestEvent.AsideDropped _, GuestEvent.SetAside _, GuestEvent.VolumeSetAside _,
                     GuestEvent.ReplicationPaused _, GuestEvent.ReplicationResumed _, NodeEvent.BeatRefused _,
                     NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _ -> false;

@@ -218,6 +218,8 @@ public final class Why {
     private static boolean isCopying(Event event) {
         return event instanceof GuestEvent.ReplicateNow || event instanceof GuestEvent.SetAside
                 || event instanceof GuestEvent.DropAside || event instanceof GuestEvent.AsideDropped
+                || event instanceof GuestEvent.PerformAction || event instanceof StorageEvent.SnapshotNamed
+                || event instanceof StorageEvent.SnapshotReleased
                 || event instanceof GuestEvent.HoldReplication || event instanceof BackupEvent
                 || event instanceof GuestEvent.DeleteVolume || event instanceof StorageEvent.DeletionAnswered;
     }

@@ -229,7 +229,8 @@ final class BackupJob {
 
     private Device store(String file, long length, InputStream content) throws BackupException, InterruptedException {
         long[] data = new long[1];
-        Summary summary = repository.backupStream(file, flags(Tags.DEVICE), length, out -> data[0] = copy(content, length, out), progress);
+        Summary summary = repository.backupStream(
+                file, flags(Tags.DEVICE), length, out -> data[0] = copy(content, length, out), progress);
         addedByDevices += summary.added();
         return new Device(file, summary.id(), length, data[0]);
     }

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             GuestList.class,
             GuestShow.class,
             GuestAdd.class,
+            GuestCreate.class,
             GuestImport.class,
             GuestSet.class,
             GuestRename.class,
@@ -28,6 +29,15 @@ import picocli.CommandLine.Command;
             GuestSwitchover.class,
             GuestClear.class,
             GuestAcceptLoss.class,
+            GuestSnapshot.class,
+            GuestSnapshotList.class,
+            GuestRollback.class,
+            GuestClone.class,
+            GuestDisc.class,
+            GuestAddDisk.class,
+            GuestReset.class,
+            GuestPowerButton.class,
+            GuestLog.class,
             GuestConsole.class,
         })
 public final class GuestCommand extends Group implements TopCommand {}

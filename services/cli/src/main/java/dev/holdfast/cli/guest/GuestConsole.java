@@ -1,15 +1,18 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.terminal.Terminal;
-import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.ChangingVerb;
+import dev.holdfast.core.message.GuestAction;
+import dev.holdfast.host.network.Duplex;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.operations.terminal.RunningMachine;
 import dev.holdfast.operations.terminal.ScreenRelay;
 import dev.holdfast.operations.terminal.SerialLine;
+import dev.holdfast.operations.terminal.Viewer;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
-import dev.holdfast.view.read.ClusterAccess;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest console shop         serial console; ctrl-] closes it",
             "  ./holdfast guest console shop --vnc   screen, for a VNC viewer; ctrl-c closes it",
         })
-final class GuestConsole extends Verb {
+final class GuestConsole extends ChangingVerb {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;
@@ -34,26 +37,31 @@ final class GuestConsole extends Verb {
 
     @Override
     public Integer call() {
-        MachineSockets sockets = sockets();
-        try {
-            if (vnc) {
-                showScreen(sockets);
-            } else {
-                screen().progress("Serial console of " + guest + ". Press Enter if nothing shows; ctrl-] ends it.");
-                try (Terminal terminal = Terminal.raw()) {
-                    SerialLine.join(sockets.serial(), System.in, System.out, terminal.isOne());
+        return operate(change, context -> {
+            RunningMachine.runner(KnownGuest.named(context.access(), guest));
+            try {
+                if (vnc) {
+                    showScreen(context);
+                } else {
+                    showSerialLine(open(context));
                 }
-                screen().progress("");
+                return ExitCode.OK;
+            } catch (IOException failed) {
+                throw Failure.failed("the console of " + guest + " has failed: " + failed.getMessage(), failed);
             }
-            return ExitCode.OK;
-        } catch (IOException notThere) {
-            throw Failure.failed(guest + " cannot be reached at " + sockets.folder() + ": " + notThere.getMessage()
-                    + ". Run this command as the user that runs the node", notThere);
-        }
+        });
     }
 
-    private void showScreen(MachineSockets sockets) throws IOException {
-        try (ScreenRelay relay = new ScreenRelay(sockets.screen())) {
+    private void showSerialLine(Duplex line) throws IOException {
+        screen().progress("Serial console of " + guest + ". Press Enter if nothing shows; ctrl-] ends it.");
+        try (Terminal terminal = Terminal.raw()) {
+            SerialLine.join(line, System.in, System.out, terminal.isOne());
+        }
+        screen().progress("");
+    }
+
+    private void showScreen(OperationContext context) throws IOException {
+        try (ScreenRelay relay = new ScreenRelay(() -> open(context))) {
             screen().line("vncviewer 127.0.0.1::" + relay.port());
             screen().progress("From another computer, first run: ssh -L " + relay.port() + ":127.0.0.1:" + relay.port()
                     + " THIS-HOST. ctrl-c ends it.");
@@ -61,9 +69,17 @@ final class GuestConsole extends Verb {
         }
     }
 
-    private MachineSockets sockets() {
-        try (ClusterAccess access = access()) {
-            return RunningMachine.of(KnownGuest.named(access, guest), config(), clusterFolder());
+    /** The node's own user can always open the machine's sockets, also while nothing is decided. */
+    private synchronized Duplex open(OperationContext context) {
+        try {
+            return new Viewer(context.operator(), guest).open(vnc ? GuestAction.SCREEN : GuestAction.SERIAL);
+        } catch (Failure refused) {
+            try {
+                MachineSockets sockets = RunningMachine.of(KnownGuest.named(context.access(), guest), config(), clusterFolder());
+                return Duplex.ofUnixSocket(vnc ? sockets.screen() : sockets.serial());
+            } catch (IOException | Failure notHere) {
+                throw refused;
+            }
         }
     }
 }

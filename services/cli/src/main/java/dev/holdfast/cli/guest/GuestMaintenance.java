@@ -2,6 +2,7 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.guest.GuestSnapshots;
 import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.Objects;
@@ -42,11 +43,26 @@ final class GuestMaintenance extends ChangingVerb {
             description = "When maintenance ends by itself, 7 days at most. Default: 1h")
     private Duration duration;
 
+    @Option(
+            names = "--snapshot",
+            description =
+                    "Take a snapshot first. If the guest does not answer in the end, the alert offers the rollback.")
+    private boolean snapshot;
+
     @Override
     public Integer call() {
         if (position == Switch.OFF && duration != null) {
             throw Failure.badInput("--for goes with 'on'. To shorten a maintenance, run 'guest maintenance on " + guest
                     + " --for ...'");
+        }
+        if (snapshot) {
+            if (position == Switch.OFF) {
+                throw Failure.badInput("--snapshot goes with 'on'");
+            }
+            return ask(
+                    change,
+                    context -> new GuestSnapshots(context, guest)
+                            .beforeMaintenance(Objects.requireNonNullElse(duration, USUAL)));
         }
         OperatorCommand.Request request = position == Switch.ON
                 ? new OperatorCommand.BeginGuestMaintenance(guest, Objects.requireNonNullElse(duration, USUAL))

@@ -21,6 +21,8 @@ public final class Ports {
 
     /** Requests of people with names of their own, and of nodes, on the voters of a cluster with access control. */
     public static final int REQUESTS = 19091;
+    /** Screens, serial lines and logs of guests; open only while a viewer is expected. */
+    public static final int VIEWERS = 19089;
 
     /** Every port of a node that others use; all of them are relayed between nodes. */
     public static final List<Integer> ALL = List.of(BROKER, CONTROLLER, REPLICATION, HTTP);

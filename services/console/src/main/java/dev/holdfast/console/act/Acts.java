@@ -1,8 +1,10 @@
 package dev.holdfast.console.act;
 
+import dev.holdfast.console.http.Request;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.Subject;
+import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
@@ -37,6 +39,16 @@ public final class Acts {
 
     Outbox outbox() {
         return outbox;
+    }
+
+    /** Who a visitor is on the log. A name that is typed once is remembered; empty if there is none yet. */
+    public String nameOf(Request request) {
+        if (request.visitor().name().isEmpty()) {
+            request.parameter("who")
+                    .map(typed -> StoredText.of(typed, Typed.LONGEST_NAME))
+                    .ifPresent(who -> names.remember(request.visitor(), who));
+        }
+        return names.of(request.visitor());
     }
 
     Names names() {

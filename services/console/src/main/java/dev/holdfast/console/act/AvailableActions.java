@@ -14,12 +14,12 @@ import dev.holdfast.view.overview.Overview;
 import java.util.Optional;
 
 /** Which acts make sense now. The decision maker has the last word on each. */
-final class AvailableActions {
+public final class AvailableActions {
 
     private AvailableActions() {}
 
     /** Whether heartbeats arrive and are decided on, so that a person can rely on what the page shows. */
-    static boolean isCurrent(Reading reading) {
+    public static boolean isCurrent(Reading reading) {
         Overview overview = reading.overview();
         return overview != null
                 && reading.problem().isEmpty()

@@ -22,6 +22,13 @@ public interface Visitor {
      */
     ClusterAccess connect();
 
+    /** @throws Refusal if the visitor's role is a lower one */
+    default void require(Role needed) {
+        if (role().compareTo(needed) < 0) {
+            throw new Refusal(403, "You have the role " + role() + ", but this needs the role " + needed + ".");
+        }
+    }
+
     /** Whether the session is over. Its streams end then. */
     default boolean hasLeft() {
         return false;

@@ -4,7 +4,10 @@ import dev.holdfast.console.act.Acts;
 import dev.holdfast.console.act.Button;
 import dev.holdfast.console.http.Visitor;
 import dev.holdfast.console.live.Reading;
+import dev.holdfast.console.manage.Task;
+import dev.holdfast.console.manage.ViewKind;
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.state.GuestState;
 import java.util.List;
 import java.util.function.Function;
 
@@ -17,6 +20,14 @@ record Buttons(Acts acts, Situation situation, Visitor visitor) {
 
     List<Button> forGuest(String guest) {
         return offered(reading -> acts.forGuest(reading, visitor, guest));
+    }
+
+    List<Button> views(GuestState guest) {
+        return offered(_ -> ViewKind.buttons(guest, visitor));
+    }
+
+    List<Button> tasks(GuestState guest) {
+        return offered(_ -> Task.buttons(guest, visitor));
     }
 
     List<Button> forBackups(String guest) {

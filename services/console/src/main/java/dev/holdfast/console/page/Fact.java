@@ -4,15 +4,21 @@ import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.view.output.Size;
 import dev.holdfast.view.overview.GuestLines;
 import dev.holdfast.view.overview.Overview;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -73,6 +79,54 @@ public record Fact(String name, String value) {
                 new Fact(
                         "pool",
                         node.poolVerdict() == null ? "" : node.poolVerdict().says()));
+    }
+
+    static List<Fact> ofHardwareAndSnapshots(GuestState guest) {
+        List<Fact> facts = new ArrayList<>(
+                guest.spec().machine() == null
+                        ? List.of()
+                        : hardware(guest.spec().machine(), guest.disks()));
+        guest.snapshots()
+                .forEach(each -> facts.add(new Fact(
+                        "snapshot",
+                        "%s, by %s at %s, %s"
+                                .formatted(
+                                        each.name(),
+                                        each.who(),
+                                        each.at().truncatedTo(ChronoUnit.SECONDS),
+                                        each.isTaken() ? "on " + String.join(", ", each.nodes()) : "being taken"))));
+        guest.rollback().ifPresent(name -> facts.add(new Fact("rollback", "to " + name + " at its next start")));
+        return facts;
+    }
+
+    private static List<Fact> hardware(MachineSpec machine, Map<String, Long> sizes) {
+        List<Fact> facts = new ArrayList<>(present(
+                new Fact("processors", machine.cpus() + ", " + machine.cpu() + ", " + word(machine.accelerator())),
+                new Fact("memory", Size.of(machine.memoryBytes())),
+                new Fact(
+                        "firmware",
+                        machine.firmware()
+                                + (machine.secureBoot() ? ", Secure Boot" : "")
+                                + (machine.tpm() ? ", TPM" : "")),
+                new Fact("type", machine.type()),
+                new Fact("uuid", machine.uuid())));
+        for (MachineDisk disk : machine.disks()) {
+            Long size = sizes.getOrDefault(disk.file(), disk.sizeBytes());
+            facts.add(new Fact(
+                    word(disk.kind()),
+                    disk.file() + ", " + word(disk.bus()) + (size == null ? "" : ", " + Size.of(size))));
+        }
+        machine.network()
+                .forEach(card -> facts.add(new Fact(
+                        "network",
+                        word(card.model())
+                                + (card.bridge() == null
+                                        ? ", forwarded ports "
+                                                + String.join(
+                                                        ", ", card.forward().keySet())
+                                        : " on " + card.bridge())
+                                + (card.vlan() == null ? "" : ", VLAN " + card.vlan()))));
+        return facts;
     }
 
     private static String levels(NodeState node) {

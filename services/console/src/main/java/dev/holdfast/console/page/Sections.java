@@ -49,6 +49,7 @@ final class Sections {
                         List.of(
                                 guest(),
                                 needs(),
+                                manage(),
                                 specification(),
                                 copies(),
                                 backups(),
@@ -172,6 +173,21 @@ final class Sections {
                                 "buttons",
                                 buttons.forGuest(guest.name()))
                         .withAgesInText();
+    }
+
+    private Part manage() {
+        GuestState guest = situation.state().guests().get(address.name());
+        return guest == null
+                ? part("manage", "manage", "facts", List.of(), "views", List.of(), "tasks", List.of())
+                : part(
+                        "manage",
+                        "manage",
+                        "facts",
+                        Fact.ofHardwareAndSnapshots(guest),
+                        "views",
+                        buttons.views(guest),
+                        "tasks",
+                        buttons.tasks(guest));
     }
 
     private Part specification() {

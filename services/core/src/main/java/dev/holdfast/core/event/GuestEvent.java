@@ -1,8 +1,10 @@
 package dev.holdfast.core.event;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
@@ -476,6 +478,21 @@ public sealed interface GuestEvent extends Event
         @Override
         public String summary() {
             return guest + ": divergent branch " + aside + " on " + node + " deleted";
+        }
+    }
+
+    /** Do something to that run, at most once. The disks are those of the specification, if the action needs them. */
+    record PerformAction(
+            String guest, long epoch, String node, Incarnation incarnation, String command, String who, GuestAction action,
+            String viewer, List<MachineDisk> disks) implements GuestCommand {
+
+        public PerformAction {
+            disks = List.copyOf(disks);
+        }
+
+        @Override
+        public String summary() {
+            return guest + ": " + who + " " + action.words() + " on " + node;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.event;
 
+import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.List;
 
@@ -53,6 +54,35 @@ public sealed interface StorageEvent extends GuestEvent {
                 return guest + ": data on " + node + " not deleted: " + failure;
             }
             return guest + (found ? ": data deleted on " : ": no data to delete on ") + node;
+        }
+    }
+
+    /** A named snapshot was asked for, or has been taken. */
+    record SnapshotNamed(String guest, NamedSnapshot snapshot) implements StorageEvent {
+        @Override
+        public String summary() {
+            return snapshot.isTaken()
+                    ? guest + ": snapshot " + snapshot.name() + " is taken"
+                    : guest + ": " + snapshot.who() + " asks for snapshot " + snapshot.name();
+        }
+    }
+
+    /** A named snapshot is no longer kept. */
+    record SnapshotReleased(String guest, String name, String reason) implements StorageEvent {
+        @Override
+        public String summary() {
+            return guest + ": snapshot " + name + " " + reason;
+        }
+    }
+
+    /** It is to start from a named snapshot next time; without an order, it no longer is. */
+    record RollbackOrdered(String guest, String who, VolumeReplacement replacement) implements StorageEvent {
+        @Override
+        public String summary() {
+            return guest + ": " + who
+                    + (replacement == null
+                            ? " cancels its rollback"
+                            : " rolls it back to snapshot " + replacement.backup());
         }
     }
 }

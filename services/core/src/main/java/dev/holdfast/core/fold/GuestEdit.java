@@ -14,6 +14,7 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.Supervision;
+import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,6 +49,7 @@ public final class GuestEdit {
     Map<String, Long> disks;
     VolumeReplacement replacement;
     String generationId;
+    List<NamedSnapshot> snapshots;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -75,6 +77,7 @@ public final class GuestEdit {
         disks = from.disks();
         replacement = from.replacement();
         generationId = from.generationId();
+        snapshots = from.snapshots();
     }
 
     public GuestState done() {
@@ -82,6 +85,6 @@ public final class GuestEdit {
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
                 replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement,
-                generationId);
+                generationId, snapshots);
     }
 }

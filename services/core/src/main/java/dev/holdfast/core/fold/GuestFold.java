@@ -48,6 +48,7 @@ final class GuestFold {
         GuestEdit edit = guest.edit();
         SupervisionFold.apply(state, edit, event);
         GenerationFold.apply(state, edit, event);
+        SnapshotFold.apply(state, edit, event);
         ClusterState next = change(state, edit, event);
         return next.withGuest(edit.done());
     }
@@ -117,7 +118,7 @@ final class GuestFold {
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());
             case BackupEvent e -> edit.backups = BackupFold.apply(edit.backups, e, state.clock().now());
-            case SupervisionEvent _, GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _ -> { }
+            case SupervisionEvent _, GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _, GuestEvent.PerformAction _ -> { }
             case GuestEvent.DropAside e -> edit.replication = edit.replication.withBranches(branch ->
                     branch.is(e.node(), e.aside()) ? branch.asked(e.incarnation().toString(), e.why()) : branch);
             case GuestEvent.AsideDropped e ->
@@ -244,6 +245,7 @@ final class GuestFold {
             edit.liveCopies.remove(node);
             edit.asideAsked = Sorted.without(edit.asideAsked, node);
             edit.replication = edit.replication.withoutNode(node);
+            SnapshotFold.withoutNode(edit, node);
             edit.supervision = edit.supervision.withLack(node, null);
             next = next.withGuest(edit.done());
         }

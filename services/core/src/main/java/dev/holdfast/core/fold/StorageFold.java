@@ -51,6 +51,8 @@ public final class StorageFold {
                     edit.replacement = ordered.replacement();
                     GenerationFold.renew(next, edit);
                 }));
+            case StorageEvent.SnapshotNamed _, StorageEvent.SnapshotReleased _, StorageEvent.RollbackOrdered _ ->
+                next.withGuest(next.guests().get(event.guest()).edited(edit -> SnapshotFold.apply(next, edit, event)));
             case GuestEvent.DeleteVolume order -> next.withEpoch(order.epoch());
             default -> next;
         };

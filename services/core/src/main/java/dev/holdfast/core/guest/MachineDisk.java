@@ -17,6 +17,9 @@ import dev.holdfast.core.builder.RecordBuilder;
 public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes, String serial, String wwn)
         implements Buildable<MachineDisk> {
 
+    /** The file of a drive that is empty on purpose. */
+    public static final String NO_DISC = "none";
+
     /** Windows has no drivers for virtio and scsi until they are installed in it. */
     public enum Bus { VIRTIO, SCSI, SATA }
 

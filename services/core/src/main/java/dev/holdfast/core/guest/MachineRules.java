@@ -2,6 +2,7 @@ package dev.holdfast.core.guest;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What a virtual machine's parts have to be together. */
@@ -19,13 +20,15 @@ final class MachineRules {
     private MachineRules() {}
 
     static void parts(Checks checks, String cpu, String type, List<MachineDisk> disks, List<MachineNetwork> network) {
+        List<String> files = disks.stream()
+                .filter(disk -> disk.kind() == MachineDisk.Kind.DISK || !disk.file().equals(MachineDisk.NO_DISC)).map(MachineDisk::file).toList();
         checks.that(cpu != null && CPU.matcher(cpu).matches(), "cpu", cpu,
                         "must be a model that all its nodes have, for example Westmere, or host")
                 .that(type == null || TYPE.matcher(type).matches(), "type", type,
                         "must be a type with its version, for example pc-q35-7.2 ('qemu-system-x86_64 -machine help' lists them)")
                 .that(!disks.isEmpty() && disks.size() <= MOST_DISKS, "disks", disks.size() + " disks",
                         "must be 1 to %d disks".formatted(MOST_DISKS))
-                .that(disks.stream().map(MachineDisk::file).distinct().count() == disks.size(), "disks", "" + disks.size(),
+                .that(Set.copyOf(files).size() == files.size(), "disks", "" + disks.size(),
                         "must name each file once")
                 .that(network.size() <= MOST_CARDS, "network", network.size() + " cards",
                         "must have at most %d cards".formatted(MOST_CARDS))

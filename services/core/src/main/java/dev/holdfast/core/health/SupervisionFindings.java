@@ -1,5 +1,6 @@
 package dev.holdfast.core.health;
 
+import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -8,6 +9,7 @@ import dev.holdfast.core.state.Supervision;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What is not well with a guest that is left running: it refuses its probe, keeps restarting, or is in maintenance.
@@ -41,7 +43,23 @@ public final class SupervisionFindings {
                     "see logs/guest-" + name + ".log on its node; after you have fixed the cause, run 'guest clear "
                             + name + "'"));
         }
+        failedUpdate(guest)
+                .ifPresent(advice -> findings.add(warning(name, "has not answered since its maintenance", advice)));
         return findings;
+    }
+
+    /** What to do about a guest that has not answered since a maintenance that began with a snapshot. Alerts store it. */
+    public static Optional<String> failedUpdate(GuestState guest) {
+        if (guest.snapshots().isEmpty()
+                || guest.requested() != RequestedState.STARTED
+                || guest.supervised().maintenance() != null
+                || GuestFindings.answers(guest)) {
+            return Optional.empty();
+        }
+        return guest.snapshots().reversed().stream()
+                .filter(each -> each.beforeUpdate() && each.isTaken())
+                .findFirst()
+                .map(before -> "to undo the update, run 'guest rollback " + guest.name() + " " + before.name() + "'");
     }
 
     private static Finding warning(String guest, String says, String advice) {

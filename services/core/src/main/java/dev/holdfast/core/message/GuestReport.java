@@ -150,4 +150,14 @@ public sealed interface GuestReport extends Message {
             return guest + " lives on " + node + " without answering its probe: " + detail;
         }
     }
+
+    /** What came of an action that a person asked for. */
+    record ActionPerformed(
+            String guest, long epoch, String node, Incarnation incarnation, Duration at, String command, boolean done, String detail)
+            implements GuestReport {
+        @Override
+        public String summary() {
+            return guest + " on " + node + ": " + detail;
+        }
+    }
 }

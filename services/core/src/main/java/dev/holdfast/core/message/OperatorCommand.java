@@ -135,6 +135,21 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
      */
     public record ReplaceVolume(String guest, String node, String backup, String label) implements StorageRequest {}
 
+    /** About the snapshots that people take. */
+    public sealed interface SnapshotCommand extends StorageRequest {}
+
+    /** Take a snapshot, and keep it under that name. */
+    public record TakeSnapshot(String guest, String name, boolean beforeUpdate) implements SnapshotCommand {}
+
+    /** Let a named snapshot expire as any other. */
+    public record DeleteSnapshot(String guest, String name) implements SnapshotCommand {}
+
+    /** Start the guest from a named snapshot; without a name, cancel that. */
+    public record RollBack(String guest, String name) implements SnapshotCommand {}
+
+    /** @param viewer SHA-256 of the viewer's public key; null if the action has no viewer */
+    public record RequestAction(String guest, GuestAction action, String viewer) implements GuestRequest {}
+
     /** What is asked about a guest's backups. It changes nothing of what runs where. */
     public sealed interface BackupCommand extends GuestRequest {}
 

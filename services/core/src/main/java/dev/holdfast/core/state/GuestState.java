@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.Collection;
 import java.util.List;
@@ -39,6 +40,7 @@ import java.util.function.Consumer;
  * @param disks bytes of each disk of its machine, by file, as the node that ran it said last (soft state)
  * @param replacement of its volume by a backup, from the order until a start is confirmed; null for none
  * @param generationId of a machine with a uuid: it changes whenever that may have gone back in time; null for none
+ * @param snapshots that people took, oldest first
  */
 public record GuestState(
         String name,
@@ -65,7 +67,8 @@ public record GuestState(
         Supervision supervision,
         Map<String, Long> disks,
         VolumeReplacement replacement,
-        String generationId) {
+        String generationId,
+        List<NamedSnapshot> snapshots) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -82,6 +85,7 @@ public record GuestState(
         replicas = Sorted.map(replicas);
         liveCopies = Sorted.set(liveCopies);
         asideAsked = Sorted.map(asideAsked);
+        snapshots = List.copyOf(snapshots);
         disks = Sorted.map(disks);
     }
 
@@ -94,7 +98,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of(), null, null);
+                replication, backups, supervision, Map.of(), null, null, List.of());
     }
 
     /** One without backups. */
@@ -169,6 +173,15 @@ public record GuestState(
         return Optional.ofNullable(lastWriter).map(writer -> new EarlierData(
                 writer.node(), writer.incarnation(), writer.epoch(), writer.lastSentAt(), List.copyOf(liveCopies),
                 replicas, promotedFrom)).filter(data -> data.newestOn().isPresent());
+    }
+
+    public Optional<NamedSnapshot> snapshot(String snapshotName) {
+        return snapshots.stream().filter(each -> each.name().equals(snapshotName)).findFirst();
+    }
+
+    /** The name of the snapshot that its next start goes back to. */
+    public Optional<String> rollback() {
+        return Optional.ofNullable(replacement).filter(order -> order.snapshot() != null).map(VolumeReplacement::backup);
     }
 
     public GuestEdit edit() {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Names of branches that a node keeps without an order, because it found that they would be lost. */
 public final class FoundBranch {
 
-    private static final Pattern OF_RESTORE = Pattern.compile("before-restore(-\\d+)?");
+    private static final Pattern OF_RESTORE = Pattern.compile("before-(restore|rollback)(-\\d+)?");
     private static final Pattern NAME = Pattern.compile("(?<epoch>\\d{1,18})-newer(-\\d+)?|older-disk(-\\d+)?|" + OF_RESTORE);
 
     private FoundBranch() {}
@@ -25,7 +25,7 @@ public final class FoundBranch {
         return NAME.matcher(aside).matches();
     }
 
-    /** Whether it is a volume that a restore replaced. It lies beside the live volume of its node. */
+    /** Whether it is a volume that a restore or a rollback replaced. It lies beside the live volume of its node. */
     public static boolean isOfRestore(String aside) {
         return OF_RESTORE.matcher(aside).matches();
     }

@@ -71,6 +71,7 @@ public final class Orders {
 
     private void carryOut(GuestEvent.GuestOrder order) {
         switch (order) {
+            case GuestEvent.PerformAction _ -> { }
             case GuestEvent.StartGuest start -> {
                 started(start);
                 answers(start.guest(), true);

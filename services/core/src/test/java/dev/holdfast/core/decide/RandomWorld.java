@@ -168,6 +168,7 @@ public final class RandomWorld {
 
     private void carryOut(GuestEvent.GuestOrder order, Machine machine) {
         switch (order) {
+            case GuestEvent.PerformAction _ -> { }
             case GuestEvent.StartGuest start -> start(start, machine);
             case GuestEvent.StopGuest stop -> {
                 if (alive.remove(new Process(stop.guest(), machine.name, stop.epoch()))) {

@@ -20,7 +20,8 @@ public enum Role {
             OperatorCommand.ResumeReplication.class, OperatorCommand.DrillGuest.class, OperatorCommand.DrainNode.class,
             OperatorCommand.ShutdownNode.class, OperatorCommand.BeginMaintenance.class, OperatorCommand.EndMaintenance.class,
             OperatorCommand.ClaimTrouble.class, OperatorCommand.ReleaseTrouble.class, OperatorCommand.TestAlert.class,
-            OperatorCommand.SilenceAlerts.class, OperatorCommand.RequestBackup.class, OperatorCommand.RequestProof.class);
+            OperatorCommand.SilenceAlerts.class, OperatorCommand.RequestBackup.class, OperatorCommand.RequestProof.class,
+            OperatorCommand.TakeSnapshot.class, OperatorCommand.RequestAction.class);
 
     /** The least role that may ask for this. */
     public static Role neededFor(OperatorCommand.Request request) {

@@ -3,6 +3,7 @@ package dev.holdfast.node.service;
 import dev.holdfast.alerts.AlertOrders;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
@@ -28,9 +29,11 @@ import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.recovery.RecoveryService;
+import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +84,8 @@ record Guests(
         WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);
         RecoveryService service = new RecoveryService(
                 node, guard, clients.reader("guest-commands"), decoder,
-                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN);
+                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN,
+                new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS)));
         service.begin(present.orders().get(TopicCatalogue.GUEST_COMMANDS.name()));
         // Alerts are sent by this service because no other may write that topic.
         TopicWriter<AlertReport> alertReports = new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoder());

@@ -2,6 +2,7 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
@@ -10,8 +11,10 @@ import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.recovery.GuestVolumes;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.DirectoryDriver;
+import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
@@ -86,6 +89,18 @@ final class Storage implements GuestVolumes {
     @Override
     public void replace(String guest, VolumeReplacement order) throws IOException {
         new Replacement(volumes, dataset, guest).carryOut(driver, order);
+    }
+
+    @Override
+    public void rollBack(GuestEvent.StartGuest start) throws IOException {
+        VolumeReplacement order = start.replacement();
+        try {
+            new Rollback(driver, start.spec().storageName())
+                    .to(new LiveOrigin(start.epoch(), start.incarnation(), order.snapshot()), order.epoch());
+        } catch (IOException failed) {
+            throw new IOException("cannot roll back to snapshot %s: %s. To start without it, run 'guest rollback %s --cancel'"
+                    .formatted(order.backup(), Failure.describe(failed), start.guest()), failed);
+        }
     }
 
     @Override

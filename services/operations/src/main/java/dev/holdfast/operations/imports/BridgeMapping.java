@@ -27,20 +27,28 @@ final class BridgeMapping {
 
     /** @param options each {@code [NETWORK=]BRIDGE[:VLAN]}; one without a network is for the only one that is left */
     BridgeMapping(List<ForeignMachine.Card> cards, List<String> options) {
-        List<String> networks = cards.stream().map(BridgeMapping::network).distinct().toList();
-        for (String option : options.stream().sorted(Comparator.comparing(each -> !each.contains("="))).toList()) {
+        List<String> networks =
+                cards.stream().map(BridgeMapping::network).distinct().toList();
+        for (String option : options.stream()
+                .sorted(Comparator.comparing(each -> !each.contains("=")))
+                .toList()) {
             Matcher parts = OPTION.matcher(option);
             if (!parts.matches()) {
-                throw Failure.badInput("--bridge " + option + " must be BRIDGE or NETWORK=BRIDGE, with :VLAN behind it if needed");
+                throw Failure.badInput(
+                        "--bridge " + option + " must be BRIDGE or NETWORK=BRIDGE, with :VLAN behind it if needed");
             }
             List<String> meant = networks.stream()
                     .filter(name -> !ports.containsKey(name) && (parts.group(1) == null || name.equals(parts.group(1))))
                     .toList();
             if (meant.size() != 1 && !networks.isEmpty()) {
-                throw Failure.badInput("--bridge %s: the machine's networks are %s. Give each its bridge, once: %s".formatted(
-                        option, String.join(", ", networks), networks.stream().map(BridgeMapping::option).collect(Collectors.joining(" "))));
+                throw Failure.badInput("--bridge %s: the machine's networks are %s. Give each its bridge, once: %s"
+                        .formatted(
+                                option,
+                                String.join(", ", networks),
+                                networks.stream().map(BridgeMapping::option).collect(Collectors.joining(" "))));
             }
-            meant.forEach(name -> ports.put(name, new Port(parts.group(2), parts.group(3) == null ? null : Integer.valueOf(parts.group(3)))));
+            meant.forEach(name -> ports.put(
+                    name, new Port(parts.group(2), parts.group(3) == null ? null : Integer.valueOf(parts.group(3)))));
         }
         for (String name : networks) {
             if (isHere(name) && !ports.containsValue(new Port(name, null))) {
@@ -51,7 +59,8 @@ final class BridgeMapping {
 
     /** A card's own VLAN counts before that of its network. */
     Optional<Port> of(ForeignMachine.Card card) {
-        return Optional.ofNullable(ports.get(network(card))).map(port -> card.vlan() == null ? port : new Port(port.bridge(), card.vlan()));
+        return Optional.ofNullable(ports.get(network(card)))
+                .map(port -> card.vlan() == null ? port : new Port(port.bridge(), card.vlan()));
     }
 
     /** What to type to give the card a bridge. */
@@ -60,7 +69,9 @@ final class BridgeMapping {
     }
 
     private static String option(String network) {
-        return network.matches("[\\w./-]+") ? "--bridge " + network + "=BRIDGE" : "--bridge '" + network.replace("'", "'\\''") + "=BRIDGE'";
+        return network.matches("[\\w./-]+")
+                ? "--bridge " + network + "=BRIDGE"
+                : "--bridge '" + network.replace("'", "'\\''") + "=BRIDGE'";
     }
 
     private static String network(ForeignMachine.Card card) {

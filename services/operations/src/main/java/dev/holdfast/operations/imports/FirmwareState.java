@@ -30,20 +30,35 @@ final class FirmwareState {
     static List<Part> of(ForeignMachine machine) {
         List<Part> parts = new ArrayList<>();
         if (machine.tpm != null) {
-            head(machine.tpm).flatMap(FirmwareState::tpm).ifPresentOrElse(
-                    parts::add, () -> leaveOut(machine, machine.tpm, "the keys in its TPM. It gets a new, empty TPM"));
-            machine.notes.add("BitLocker will ask for its recovery key, because the firmware changes. Suspend BitLocker first, or have that key ready");
+            head(machine.tpm)
+                    .flatMap(FirmwareState::tpm)
+                    .ifPresentOrElse(
+                            parts::add,
+                            () -> leaveOut(machine, machine.tpm, "the keys in its TPM. It gets a new, empty TPM"));
+            machine.notes.add(
+                    "BitLocker will ask for its recovery key, because the firmware changes. Suspend it first, or have that key ready");
         }
         if (machine.uefiVariables != null && machine.firmware == MachineSpec.Firmware.UEFI) {
-            head(machine.uefiVariables).flatMap(head -> variables(head, machine.secureBoot)).ifPresentOrElse(
-                    parts::add, () -> leaveOut(machine, machine.uefiVariables, "its UEFI variables. It boots from EFI/BOOT/BOOTX64.EFI on its disk"));
+            head(machine.uefiVariables)
+                    .flatMap(head -> variables(head, machine.secureBoot))
+                    .ifPresentOrElse(
+                            parts::add,
+                            () -> leaveOut(
+                                    machine,
+                                    machine.uefiVariables,
+                                    "its UEFI variables. It boots from EFI/BOOT/BOOTX64.EFI on its disk"));
         }
         return parts;
     }
 
     private static void leaveOut(ForeignMachine machine, ForeignMachine.State state, String what) {
         String remedy = state.remedy().isEmpty() ? "" : ". To bring them, add " + state.remedy();
-        machine.leaveOut(state.label(), what + (state.image() == null ? remedy : ". " + state.image().file() + " holds none that can be used here"));
+        machine.leaveOut(
+                state.label(),
+                what
+                        + (state.image() == null
+                                ? remedy
+                                : ". " + state.image().file() + " holds none that can be used here"));
     }
 
     private static Optional<ByteBuffer> head(ForeignMachine.State state) {
@@ -65,8 +80,9 @@ final class FirmwareState {
         if (head.getInt(VOLUME_LENGTH_AT + Long.BYTES) != VOLUME_SIGNATURE) {
             return Optional.empty();
         }
-        return range(head, 0, head.getLong(VOLUME_LENGTH_AT)).flatMap(content ->
-                UefiFiles.nameOfVariables(secureBoot, content.length).map(name -> new SmallPart(name, null, content)));
+        return range(head, 0, head.getLong(VOLUME_LENGTH_AT))
+                .flatMap(content -> UefiFiles.nameOfVariables(secureBoot, content.length)
+                        .map(name -> new SmallPart(name, null, content)));
     }
 
     private static Optional<byte[]> range(ByteBuffer head, int offset, long length) {

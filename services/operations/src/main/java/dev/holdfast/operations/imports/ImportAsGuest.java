@@ -1,6 +1,7 @@
 package dev.holdfast.operations.imports;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.guest.FirstStart;
@@ -32,6 +33,16 @@ public final class ImportAsGuest {
         this.progress = progress;
         this.importer = new Importer(source, wishes, progress);
         this.draft = importer.look();
+        accepted(guestFile(List.of()));
+    }
+
+    /** For a new machine, whose source is its disc or its cloud image. */
+    public ImportAsGuest(Path source, NewMachine machine, Draft draft, ProgressListener progress) {
+        this.source = source;
+        this.progress = progress;
+        this.importer = new Importer(source, machine.wishes(), progress);
+        this.draft = draft;
+        accepted(guestFile(List.of()));
     }
 
     public Draft draft() {
@@ -95,6 +106,20 @@ public final class ImportAsGuest {
         // Used again, the file must not tie the guest to one node.
         write(file, GuestText.moved(read(file), List.of()));
         return answer;
+    }
+
+    /** The same for a person who keeps no file of the guest. */
+    public String add(OperationContext context, TargetNode target) {
+        try {
+            Path folder = Files.createTempDirectory("holdfast-import");
+            try {
+                return add(context, target, folder.resolve("guest.yaml"), false);
+            } finally {
+                FileTree.discard(folder);
+            }
+        } catch (IOException failed) {
+            throw Failure.failed("cannot make a temporary folder: " + failed.getMessage(), failed);
+        }
     }
 
     /** A file that is there may have been edited, and stays. */

@@ -25,7 +25,8 @@ final class MachineType {
             return Optional.empty();
         }
         if (!had.matches("pc(-[\\w.-]*\\w)?|xenfv|ubuntu(-q35)?")) {
-            throw Failure.badInput("machine type '" + machine.type + "' must be that of a PC: pc, q35, or one such as pc-q35-7.2");
+            throw Failure.badInput(
+                    "machine type '" + machine.type + "' must be that of a PC: pc, q35, or one such as pc-q35-7.2");
         }
         if (machine.secureBoot && !had.contains("q35")) {
             machine.leaveOut("machine type", had + " (i440fx). Secure Boot needs q35 here");
@@ -35,7 +36,10 @@ final class MachineType {
             return Optional.of(had);
         }
         String chipset = had.contains("q35") ? "pc-q35-" : "pc-i440fx-";
-        String type = known.stream().filter(each -> each.startsWith(chipset)).findFirst().orElse(chipset + USUAL_VERSION);
+        String type = known.stream()
+                .filter(each -> each.startsWith(chipset))
+                .findFirst()
+                .orElse(chipset + USUAL_VERSION);
         if (!had.equals("pc")) {
             machine.leaveOut("machine type", had + ", which QEMU here does not have. It gets " + type);
         }

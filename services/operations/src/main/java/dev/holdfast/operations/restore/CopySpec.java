@@ -31,7 +31,7 @@ final class CopySpec {
 
     private static final int LAST_PORT = 65_535;
     private static final int FIRST_PORT = 1024;
-    private static final int FIRST_OF_NODES = 19_090;
+    private static final int FIRST_OF_NODES = 19_089;
     private static final int LAST_OF_NODES = 19_099;
 
     private final GuestSpec original;

@@ -61,7 +61,8 @@ public final class RunningMachine {
         };
     }
 
-    private static Runner runner(GuestState known) {
+    /** @throws Failure if it is no machine, or does not run */
+    public static Runner runner(GuestState known) {
         String guest = known.name();
         if (known.spec().machine() == null) {
             throw Failure.badInput(guest + " is not a virtual machine. Its output is in logs/guest-" + guest

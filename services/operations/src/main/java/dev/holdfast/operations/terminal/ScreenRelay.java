@@ -1,15 +1,11 @@
 package dev.holdfast.operations.terminal;
 
+import dev.holdfast.host.network.Duplex;
+import dev.holdfast.view.Failure;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 
 /** Lets VNC viewers of this host reach the screen of a machine, which has a socket that no viewer opens by itself. */
 public final class ScreenRelay implements AutoCloseable {
@@ -18,13 +14,18 @@ public final class ScreenRelay implements AutoCloseable {
     private static final int FIRST_PORT = 5900;
     private static final int PORTS = 100;
 
-    private final Path socket;
+    /** Connects to the machine, once for each viewer. */
+    public interface Source {
+        Duplex open() throws IOException;
+    }
+
+    private final Source screen;
     private final ServerSocket viewers;
 
     /** @throws IOException if the machine is not there, or no port is free */
-    public ScreenRelay(Path socket) throws IOException {
-        this.socket = socket;
-        screen().close();
+    public ScreenRelay(Source screen) throws IOException {
+        this.screen = screen;
+        screen.open().close();
         this.viewers = listen();
     }
 
@@ -52,26 +53,11 @@ public final class ScreenRelay implements AutoCloseable {
     }
 
     private void join(Socket viewer) {
-        try (viewer; SocketChannel screen = screen()) {
-            Thread keys = Thread.ofVirtual().start(() -> copy(viewer, screen));
-            InputStream in = Channels.newInputStream(screen);
-            in.transferTo(viewer.getOutputStream());
-            keys.interrupt();
-        } catch (IOException gone) {
+        try (viewer) {
+            Duplex.of(viewer).join(screen.open());
+        } catch (IOException | Failure gone) {
             // The viewer was closed, or the machine is off.
         }
-    }
-
-    private static void copy(Socket viewer, SocketChannel screen) {
-        try (OutputStream out = Channels.newOutputStream(screen)) {
-            viewer.getInputStream().transferTo(out);
-        } catch (IOException gone) {
-            // The other direction ends as well.
-        }
-    }
-
-    private SocketChannel screen() throws IOException {
-        return SocketChannel.open(UnixDomainSocketAddress.of(socket));
     }
 
     @Override

@@ -1,12 +1,9 @@
 package dev.holdfast.operations.terminal;
 
+import dev.holdfast.host.network.Duplex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /** The serial line of a machine, in this terminal. */
@@ -26,13 +23,13 @@ public final class SerialLine {
      * @throws IOException if the machine is not there
      */
     public static void join(Path socket, InputStream keys, OutputStream screen) throws IOException {
-        join(socket, keys, screen, false);
+        join(Duplex.ofUnixSocket(socket), keys, screen, false);
     }
 
     /** @param isTyped whether a person presses the keys, who has seen all that they want when they leave */
-    public static void join(Path socket, InputStream keys, OutputStream screen, boolean isTyped) throws IOException {
-        try (SocketChannel line = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            Thread reading = Thread.ofPlatform().daemon().name("serial-line").start(() -> {
+    public static void join(Duplex line, InputStream keys, OutputStream screen, boolean isTyped) throws IOException {
+        try (line) {
+            Thread reading = Thread.ofVirtual().name("serial-line").start(() -> {
                 try {
                     show(line, screen);
                 } catch (IOException ended) {
@@ -55,8 +52,8 @@ public final class SerialLine {
         }
     }
 
-    private static void show(SocketChannel line, OutputStream screen) throws IOException {
-        InputStream in = Channels.newInputStream(line);
+    private static void show(Duplex line, OutputStream screen) throws IOException {
+        InputStream in = line.in();
         byte[] bytes = new byte[8192];
         for (int read = in.read(bytes); read >= 0; read = in.read(bytes)) {
             screen.write(bytes, 0, read);
@@ -64,16 +61,14 @@ public final class SerialLine {
         }
     }
 
-    private static void type(InputStream keys, SocketChannel line) throws IOException {
+    private static void type(InputStream keys, Duplex line) throws IOException {
         byte[] bytes = new byte[1024];
         for (int read = keys.read(bytes); read >= 0; read = keys.read(bytes)) {
             int until = 0;
             while (until < read && bytes[until] != LEAVE) {
                 until++;
             }
-            for (ByteBuffer typed = ByteBuffer.wrap(bytes, 0, until); typed.hasRemaining();) {
-                line.write(typed);
-            }
+            line.out().write(bytes, 0, until);
             if (until < read) {
                 return;
             }

@@ -57,12 +57,15 @@ class FaithfulImportTest {
             Files.copy(file, folder.resolve(file.getFileName()));
         }
         Map.of("disk.qcow2", "qcow2", "mail.img", "qcow2", "volume", "raw", "first.vmdk", "vmdk", "second.vmdk", "vmdk")
-                .forEach((name, kind) -> Disks.qemuImg("create", "-q", "-f", kind, folder.resolve(name).toString(), "8M"));
+                .forEach((name, kind) -> Disks.qemuImg(
+                        "create", "-q", "-f", kind, folder.resolve(name).toString(), "8M"));
     }
 
     private GuestSpec guest(String source, String... bridges) throws IOException {
         Map<String, Path> given = new HashMap<>(disks);
-        Pattern.compile("(?m)^(scsi|sata)\\d+|vda").matcher(Files.readString(folder.resolve(source))).results()
+        Pattern.compile("(?m)^(scsi|sata)\\d+|vda")
+                .matcher(Files.readString(folder.resolve(source)))
+                .results()
                 .forEach(label -> given.putIfAbsent(label.group(), folder.resolve("disk.qcow2")));
         Wishes wishes = new Wishes(null, format, given, List.of(bridges), Map.of(), null, 0, source.endsWith(".ovf"));
         draft = new Importer(folder.resolve(source), wishes, _ -> {}).look();
@@ -86,15 +89,20 @@ class FaithfulImportTest {
 
     @Test
     void networksThatWereApartStayApart() throws IOException {
-        assertThatThrownBy(() -> machine("networks.conf", "br0")).hasMessageContaining("--bridge vmbr0=BRIDGE --bridge vmbr1=BRIDGE");
+        assertThatThrownBy(() -> machine("networks.conf", "br0"))
+                .hasMessageContaining("--bridge vmbr0=BRIDGE --bridge vmbr1=BRIDGE");
         assertThatThrownBy(() -> machine("networks.ovf", "br0")).hasMessageContaining("Outside, Inside");
         assertThatThrownBy(() -> machine("networks.ovf", "Insde=br0")).hasMessageContaining("Outside, Inside");
         assertThat(machine("networks.conf", "br0", "vmbr1=br1").network())
                 .extracting(MachineNetwork::bridge, MachineNetwork::vlan)
                 .containsExactly(tuple("br0", null), tuple("br1", null), tuple("br1", 130));
         assertThat(report()).contains("net3", "link is down", "trunks 140;150");
-        assertThat(machine("vlans.xml", "br5").network()).extracting(MachineNetwork::vlan).containsExactly(110, 120);
-        assertThat(machine("networks.ovf", "Outside=br0", "Inside=br0:7").network()).extracting(MachineNetwork::vlan).containsExactly(null, 7);
+        assertThat(machine("vlans.xml", "br5").network())
+                .extracting(MachineNetwork::vlan)
+                .containsExactly(110, 120);
+        assertThat(machine("networks.ovf", "Outside=br0", "Inside=br0:7").network())
+                .extracting(MachineNetwork::vlan)
+                .containsExactly(null, 7);
         assertThat(machine("networks.ovf").network()).hasSize(1);
         assertThat(report()).contains("--bridge Outside=BRIDGE", "--bridge Inside=BRIDGE");
     }
@@ -105,7 +113,9 @@ class FaithfulImportTest {
         assertThat(proxmox.uuid()).isEqualTo("3f6c1d52-8a47-4b9e-a210-5d7e9c04b6f1");
         assertThat(proxmox.serial()).isEqualTo("LIC-0042");
         assertThat(proxmox.type()).startsWith("pc-i440fx-");
-        assertThat(proxmox.disks()).extracting(MachineDisk::serial, MachineDisk::wwn).containsExactly(tuple("LIC-SYS-01", "0x5001405a7c3e9d10"));
+        assertThat(proxmox.disks())
+                .extracting(MachineDisk::serial, MachineDisk::wwn)
+                .containsExactly(tuple("LIC-SYS-01", "0x5001405a7c3e9d10"));
         assertThat(draft.leftOut()).isEmpty();
 
         MachineSpec libvirt = machine("identity.xml");
@@ -122,17 +132,22 @@ class FaithfulImportTest {
     void windowsKeepsItsHardwareAndGetsAProbe() throws IOException {
         assertThat(guest("windows-no-agent.conf").probe()).isInstanceOf(ProbeSpec.Rdp.class);
         for (String source : List.of("vmware-tpm.ovf", "windows-secure-boot.conf")) {
-            assertThat(machine(source)).extracting(MachineSpec::os, MachineSpec::tpm, MachineSpec::secureBoot)
+            assertThat(machine(source))
+                    .extracting(MachineSpec::os, MachineSpec::tpm, MachineSpec::secureBoot)
                     .containsExactly(MachineSpec.Os.WINDOWS, true, true);
             assertThat(report()).contains("BitLocker", "the keys in its TPM");
         }
         assertThat(report()).contains("x86-64-v2-AES", "start order", "--disk tpmstate0=FILE", "--disk efidisk0=FILE");
-        assertThat(machine(edited("windows-secure-boot.conf", "7.2", "7.2+pve1")).type()).isEqualTo("pc-q35-7.2");
+        assertThat(machine(edited("windows-secure-boot.conf", "7.2", "7.2+pve1"))
+                        .type())
+                .isEqualTo("pc-q35-7.2");
     }
 
     @Test
     void disksAndCardsKeepTheirOrder() throws IOException {
-        assertThat(machine("disk-order.conf", "br0").network()).extracting(card -> card.mac().substring(15)).containsExactly("00", "02", "10");
+        assertThat(machine("disk-order.conf", "br0").network())
+                .extracting(card -> card.mac().substring(15))
+                .containsExactly("00", "02", "10");
         assertThat(report()).contains("scsi0 becomes system.raw, scsi2 becomes data.raw, scsi10 becomes data2.raw");
         machine("boot-order.ovf");
         assertThat(draft.parts().getFirst().identity()).contains("second.vmdk");
@@ -140,7 +155,11 @@ class FaithfulImportTest {
 
     @Test
     void anOvfGetsItsDefaultSize() throws IOException {
-        assertThat(machine("two-sizes.ovf")).extracting(MachineSpec::cpus, MachineSpec::memoryBytes, each -> each.disks().size())
+        assertThat(machine("two-sizes.ovf"))
+                .extracting(
+                        MachineSpec::cpus,
+                        MachineSpec::memoryBytes,
+                        each -> each.disks().size())
                 .containsExactly(2, 2L << 30, 1);
         assertThat(report()).contains("The others are: large", "gets a new MAC address");
         assertThat(machine("megabytes.ovf").memoryBytes()).isEqualTo(2L << 30);
@@ -153,7 +172,9 @@ class FaithfulImportTest {
         machine("format.conf");
         assertThat(draft.parts().getFirst().identity()).contains("volume RAW");
         Path renamed = Files.copy(folder.resolve("format.conf"), folder.resolve("format.conf.old"));
-        assertThatThrownBy(() -> new Importer(renamed, new Wishes(null, format, Map.of(), null, Map.of(), null, 0, false), _ -> {}).look())
+        assertThatThrownBy(() -> new Importer(
+                                renamed, new Wishes(null, format, Map.of(), null, Map.of(), null, 0, false), _ -> {})
+                        .look())
                 .hasMessageContaining("not a disk");
         format = ImageFormat.QCOW2;
         disks.put("scsi0", folder.resolve("mail.img"));
@@ -163,7 +184,8 @@ class FaithfulImportTest {
 
     @Test
     void typedFilesMeanWhatTheySay() throws IOException {
-        for (String source : List.of("capitals.conf", "comment.conf", "no-break-space.conf", edited("plain.conf", "ovmf", "ｏｖｍｆ"))) {
+        for (String source :
+                List.of("capitals.conf", "comment.conf", "no-break-space.conf", edited("plain.conf", "ovmf", "ｏｖｍｆ"))) {
             assertThat(machine(source)).as(source).isEqualTo(machine("plain.conf"));
         }
     }
@@ -180,12 +202,15 @@ class FaithfulImportTest {
             vlans.xml       | 110        | 5000       | must be 1 to 4094
             """)
     void whatCannotComeAlongIsRefused(String source, String old, String replacement, String message) {
-        assertThatThrownBy(() -> machine(edited(source, old, replacement))).isInstanceOf(Failure.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> machine(edited(source, old, replacement)))
+                .isInstanceOf(Failure.class)
+                .hasMessageContaining(message);
     }
 
     @Test
     void unknownSettingsAreNamedButNoPassword() throws IOException {
-        machine(edited("plain.conf", "single", "single\nfuture: 7\ncipassword: secret\n[old]\nvmstate: local:state.raw"));
+        machine(edited(
+                "plain.conf", "single", "single\nfuture: 7\ncipassword: secret\n[old]\nvmstate: local:state.raw"));
         assertThat(report()).contains("future", "cipassword", "snapshots").doesNotContain("secret");
         machine(edited("identity.xml", "<devices>", "<future/><devices><watchdog/>"));
         assertThat(report()).contains("<future>", "watchdog");
@@ -194,10 +219,15 @@ class FaithfulImportTest {
     @Test
     void theKeysInATpmAndTheUefiVariablesComeAlong() throws IOException {
         Path enrolled = Path.of("/usr/share/OVMF/OVMF_VARS_4M.ms.fd");
-        assumeTrue(SearchPath.here().has("swtpm_setup") && Files.exists(enrolled), "infra/ci/prepare installs swtpm and OVMF");
-        disks.put("efidisk0", Files.write(folder.resolve("efi.raw"), Arrays.copyOf(Files.readAllBytes(enrolled), 4 << 20)));
+        assumeTrue(
+                SearchPath.here().has("swtpm_setup") && Files.exists(enrolled),
+                "infra/ci/prepare installs swtpm and OVMF");
+        disks.put(
+                "efidisk0",
+                Files.write(folder.resolve("efi.raw"), Arrays.copyOf(Files.readAllBytes(enrolled), 4 << 20)));
         disks.put("tpmstate0", Files.write(folder.resolve("tpm.raw"), new byte[4 << 20]));
-        Tool.Result made = Tool.run(List.of("swtpm_setup", "--tpm2", "--createek", "--tpmstate", "file://" + disks.get("tpmstate0")));
+        Tool.Result made = Tool.run(
+                List.of("swtpm_setup", "--tpm2", "--createek", "--tpmstate", "file://" + disks.get("tpmstate0")));
         assertThat(made.status()).as(made.said()).isZero();
 
         machine("windows-secure-boot.conf");
@@ -206,15 +236,28 @@ class FaithfulImportTest {
 
         assertThat(volume.resolve("uefi-secure-variables.fd")).hasSameBinaryContentAs(enrolled);
         byte[] key = endorsementKey("backend-uri=file://" + disks.get("tpmstate0"));
-        assertThat(endorsementKey("dir=" + volume.resolve("tpm"))).hasSizeGreaterThan(256).isEqualTo(key);
+        assertThat(endorsementKey("dir=" + volume.resolve("tpm")))
+                .hasSizeGreaterThan(256)
+                .isEqualTo(key);
     }
 
     /** Sends TPM2_ReadPublic for the handle 0x81010001 to a real swtpm. */
     private static byte[] endorsementKey(String state) throws IOException {
         Path socket = Files.createTempDirectory(folder, "tpm").resolve("socket");
         Path pid = socket.resolveSibling("pid");
-        Process swtpm = new ProcessBuilder("swtpm", "socket", "--tpm2", "--tpmstate", state, "--server", "type=unixio,path=" + socket,
-                "--pid", "file=" + pid, "--flags", "not-need-init,startup-clear").start();
+        Process swtpm = new ProcessBuilder(
+                        "swtpm",
+                        "socket",
+                        "--tpm2",
+                        "--tpmstate",
+                        state,
+                        "--server",
+                        "type=unixio,path=" + socket,
+                        "--pid",
+                        "file=" + pid,
+                        "--flags",
+                        "not-need-init,startup-clear")
+                .start();
         Waiting.until(() -> Files.exists(pid), Duration.ofMinutes(1));
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             channel.write(ByteBuffer.wrap(HexFormat.of().parseHex("80010000000e0000017381010001")));
@@ -229,7 +272,8 @@ class FaithfulImportTest {
     @Test
     void aDiskThatIsWrittenWithoutALockIsRefused() throws IOException {
         try (FileChannel _ = FileChannel.open(folder.resolve("disk.qcow2"), StandardOpenOption.WRITE)) {
-            assertThatThrownBy(() -> machine("plain.conf")).hasMessageContaining("process " + ProcessHandle.current().pid());
+            assertThatThrownBy(() -> machine("plain.conf"))
+                    .hasMessageContaining("process " + ProcessHandle.current().pid());
         }
         try (FileChannel _ = FileChannel.open(folder.resolve("disk.qcow2"))) {
             assertThat(machine("plain.conf").disks()).hasSize(1);
@@ -238,16 +282,25 @@ class FaithfulImportTest {
 
     @Test
     void aMachineOfAnotherProxmoxNodeIsRefused() throws IOException {
-        Files.copy(folder.resolve("plain.conf"), Files.createDirectories(folder.resolve("nodes/two/qemu-server")).resolve("209.conf"));
+        Files.copy(
+                folder.resolve("plain.conf"),
+                Files.createDirectories(folder.resolve("nodes/two/qemu-server")).resolve("209.conf"));
         Files.createSymbolicLink(folder.resolve("local"), Path.of("nodes/one"));
         assertThatThrownBy(() -> machine("nodes/two/qemu-server/209.conf")).hasMessageContaining("node two");
     }
 
     @ParameterizedTest
-    @CsvSource({"/dev/absent/vm-207-disk-0, lvchange -ay -K absent/vm-207-disk-0", "rbd:pool/vm-207-disk-0, qemu-img convert"})
+    @CsvSource({
+        "/dev/absent/vm-207-disk-0, lvchange -ay -K absent/vm-207-disk-0",
+        "rbd:pool/vm-207-disk-0, qemu-img convert"
+    })
     void aVolumeThatIsNoFileYetGetsItsRemedy(String answer, String remedy, @TempDir Path programs) throws IOException {
-        assertThat(Files.writeString(programs.resolve("pvesm"), "#!/bin/sh\necho " + answer).toFile().setExecutable(true)).isTrue();
+        assertThat(Files.writeString(programs.resolve("pvesm"), "#!/bin/sh\necho " + answer)
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
         DiskFiles files = new DiskFiles(Map.of(), null, new SearchPath(List.of(programs)));
-        assertThatThrownBy(() -> ProxmoxFile.read(folder.resolve("format.conf"), files)).hasMessageContaining(remedy);
+        assertThatThrownBy(() -> ProxmoxFile.read(folder.resolve("format.conf"), files))
+                .hasMessageContaining(remedy);
     }
 }

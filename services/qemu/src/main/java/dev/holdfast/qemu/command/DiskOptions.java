@@ -82,7 +82,7 @@ record DiskOptions(MachineSpec machine, String type, Path volume, Set<String> mi
         return machine.disks().stream().filter(disk -> disk.bus() == bus).count();
     }
 
-    private String drive(int index, MachineDisk disk) {
+    String drive(int index, MachineDisk disk) {
         boolean isDisc = disk.kind() == Kind.CDROM;
         if (isDisc && missingDiscs.contains(disk.file())) {
             // QEMU refuses a virtio drive without a medium, and leaving it out would move the other devices.

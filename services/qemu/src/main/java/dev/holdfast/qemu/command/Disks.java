@@ -118,7 +118,9 @@ public final class Disks {
     /** Gives them to the user that the machine runs as; those inside alone, and never through a link. */
     void own(MachineSpec machine, UefiFiles firmware, long user, long group) throws IOException {
         List<Path> files = machine.disks().stream()
-                .filter(disk -> disk.kind() == Kind.DISK).map(disk -> volume.resolve(disk.file())).toList();
+                .filter(disk -> disk.kind() == Kind.DISK
+                        || !disk.file().contains("/") && Files.isRegularFile(volume.resolve(disk.file()), LinkOption.NOFOLLOW_LINKS))
+                .map(disk -> volume.resolve(disk.file())).toList();
         give(volume, user, group);
         for (Path file : files) {
             for (Path each = file; !each.equals(volume); each = each.getParent()) {

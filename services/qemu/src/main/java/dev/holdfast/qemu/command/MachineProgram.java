@@ -63,6 +63,7 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         disks.prepare(machine);
         UefiFiles firmware = UefiFiles.of(machine, live);
         renew(sockets.folder());
+        Files.deleteIfExists(sockets.addedDisks());
         Map<Integer, Tap> taps = taps(spec, machineId, account);
         Map<Integer, String> names = new TreeMap<>();
         taps.forEach((card, tap) -> names.put(card, tap.name()));
@@ -74,6 +75,11 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         }
         return new MachineProgram(
                 arguments, account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);
+    }
+
+    /** The hardware address of a card that has none in its specification. */
+    public static String defaultMac(String storageName, int card) {
+        return QemuCommand.mac(storageName, card);
     }
 
     private static Likeness likeness(QemuProgram qemu, QemuCommand command) {

@@ -20,8 +20,11 @@ public record DirtyBitmaps(MonitorDialog qemu, String device) {
     public Map<String, Long> written() throws IOException {
         Map<String, Long> written = new HashMap<>();
         for (QemuMessage bitmap : qemu.ask("query-block", "{}").innermost()) {
-            bitmap.text("name").filter(name -> name.startsWith(name("")))
-                    .ifPresent(name -> written.put(name.substring(name("").length()), bitmap.number("count").orElse(Long.MAX_VALUE)));
+            bitmap.text("name")
+                    .filter(name -> name.startsWith(name("")))
+                    .ifPresent(name -> written.put(
+                            name.substring(name("").length()),
+                            bitmap.number("count").orElse(Long.MAX_VALUE)));
         }
         return written;
     }
@@ -35,7 +38,9 @@ public record DirtyBitmaps(MonitorDialog qemu, String device) {
     public void keepOnly(String kept) throws IOException {
         for (String mark : written().keySet()) {
             if (!mark.equals(kept)) {
-                qemu.tell("block-dirty-bitmap-remove", "{\"node\":\"%s\",\"name\":%s}".formatted(device, MonitorDialog.quoted(name(mark))));
+                qemu.tell(
+                        "block-dirty-bitmap-remove",
+                        "{\"node\":\"%s\",\"name\":%s}".formatted(device, MonitorDialog.quoted(name(mark))));
             }
         }
     }
@@ -48,12 +53,22 @@ public record DirtyBitmaps(MonitorDialog qemu, String device) {
         Map<String, BitSet> blocks = new HashMap<>();
         for (String mark : written().keySet()) {
             String copy = "last-" + device + "-" + blocks.size();
-            qemu.tell("nbd-server-start", "{\"addr\":{\"type\":\"unix\",\"data\":{\"path\":%s}}}".formatted(MonitorDialog.quoted(socket.toString())));
-            qemu.ask("block-dirty-bitmap-add", "{\"node\":\"%s\",\"name\":\"%s\",\"granularity\":%d,\"disabled\":true}".formatted(device, copy, BLOCK));
-            qemu.ask("block-dirty-bitmap-merge",
-                    "{\"node\":\"%s\",\"target\":\"%s\",\"bitmaps\":[%s]}".formatted(device, copy, MonitorDialog.quoted(name(mark))));
-            qemu.ask("block-export-add", "{\"type\":\"nbd\",\"id\":\"%s\",\"name\":\"%1$s\",\"bitmaps\":[\"%1$s\"],\"node-name\":%s}"
-                    .formatted(copy, MonitorDialog.quoted(node())));
+            qemu.tell(
+                    "nbd-server-start",
+                    "{\"addr\":{\"type\":\"unix\",\"data\":{\"path\":%s}}}"
+                            .formatted(MonitorDialog.quoted(socket.toString())));
+            qemu.ask(
+                    "block-dirty-bitmap-add",
+                    "{\"node\":\"%s\",\"name\":\"%s\",\"granularity\":%d,\"disabled\":true}"
+                            .formatted(device, copy, BLOCK));
+            qemu.ask(
+                    "block-dirty-bitmap-merge",
+                    "{\"node\":\"%s\",\"target\":\"%s\",\"bitmaps\":[%s]}"
+                            .formatted(device, copy, MonitorDialog.quoted(name(mark))));
+            qemu.ask(
+                    "block-export-add",
+                    "{\"type\":\"nbd\",\"id\":\"%s\",\"name\":\"%1$s\",\"bitmaps\":[\"%1$s\"],\"node-name\":%s}"
+                            .formatted(copy, MonitorDialog.quoted(node())));
             blocks.put(mark, NbdBitmap.read(socket, copy));
         }
         return blocks;

@@ -80,4 +80,9 @@ public record MachineSockets(Path folder) {
     public Path bitmaps() {
         return folder.resolve("nbd");
     }
+
+    /** Names the disks that were added while it runs. Outside the folder, which the machine's user may write to. */
+    public Path addedDisks() {
+        return folder.resolveSibling(folder.getFileName() + ".disks");
+    }
 }

@@ -66,8 +66,15 @@ final class NbdBitmap {
         out.write(ByteBuffer.allocate(4).putInt(FIXED_WITHOUT_ZEROES).array());
         option(STRUCTURED_REPLY, new byte[0]);
         awaitAcknowledgement();
-        option(SET_META_CONTEXT, ByteBuffer.allocate(12 + export.length + context.length)
-                .putInt(export.length).put(export).putInt(1).putInt(context.length).put(context).array());
+        option(
+                SET_META_CONTEXT,
+                ByteBuffer.allocate(12 + export.length + context.length)
+                        .putInt(export.length)
+                        .put(export)
+                        .putInt(1)
+                        .putInt(context.length)
+                        .put(context)
+                        .array());
         awaitAcknowledgement();
         option(EXPORT_NAME, export);
         long size = in.readLong();
@@ -77,7 +84,12 @@ final class NbdBitmap {
     }
 
     private void option(int option, byte[] data) throws IOException {
-        out.write(ByteBuffer.allocate(16 + data.length).putLong(OPTION_MAGIC).putInt(option).putInt(data.length).put(data).array());
+        out.write(ByteBuffer.allocate(16 + data.length)
+                .putLong(OPTION_MAGIC)
+                .putInt(option)
+                .putInt(data.length)
+                .put(data)
+                .array());
     }
 
     private void awaitAcknowledgement() throws IOException {
@@ -91,7 +103,13 @@ final class NbdBitmap {
     }
 
     private void request(int command, long offset, int length) throws IOException {
-        out.write(ByteBuffer.allocate(28).putInt(REQUEST_MAGIC).putInt(command).putLong(0).putLong(offset).putInt(length).array());
+        out.write(ByteBuffer.allocate(28)
+                .putInt(REQUEST_MAGIC)
+                .putInt(command)
+                .putLong(0)
+                .putLong(offset)
+                .putInt(length)
+                .array());
     }
 
     /** Returns how far the answer went. */

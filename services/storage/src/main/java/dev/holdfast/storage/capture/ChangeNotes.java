@@ -29,7 +29,11 @@ public record ChangeNotes(VolumeLayout layout) {
     /** The live file as it is now. */
     public LiveFile describe(String image) throws IOException {
         try (FileCalls calls = new FileCalls()) {
-            return LiveFile.describe(image, calls.status(FileCalls.ABSOLUTE, LiveInput.absolute(layout.live().resolve(image))), Map.of());
+            return LiveFile.describe(
+                    image,
+                    calls.status(
+                            FileCalls.ABSOLUTE, LiveInput.absolute(layout.live().resolve(image))),
+                    Map.of());
         }
     }
 
@@ -43,7 +47,10 @@ public record ChangeNotes(VolumeLayout layout) {
         StringBuilder note = new StringBuilder(identity(file));
         changed.forEach((mark, blocks) -> {
             if (MARK.matcher(mark).matches()) {
-                note.append('\n').append(mark).append(' ').append(Base64.getEncoder().encodeToString(blocks.toByteArray()));
+                note.append('\n')
+                        .append(mark)
+                        .append(' ')
+                        .append(Base64.getEncoder().encodeToString(blocks.toByteArray()));
             }
         });
         Durable.createDirectory(layout.changes());
@@ -52,12 +59,17 @@ public record ChangeNotes(VolumeLayout layout) {
 
     /** Changed blocks by the mark of a snapshot; none if the file may have been written since. */
     public Map<String, BitSet> read(String image) throws IOException {
-        List<String> lines = Files.exists(place(image)) ? Files.readAllLines(place(image), StandardCharsets.ISO_8859_1) : List.of();
+        List<String> lines =
+                Files.exists(place(image)) ? Files.readAllLines(place(image), StandardCharsets.ISO_8859_1) : List.of();
         if (lines.isEmpty() || !lines.getFirst().equals(identity(describe(image)))) {
             return Map.of();
         }
-        return lines.stream().skip(1).map(line -> line.split(" ", -1))
-                .collect(Collectors.toMap(words -> words[0], words -> BitSet.valueOf(Base64.getDecoder().decode(words[1]))));
+        return lines.stream()
+                .skip(1)
+                .map(line -> line.split(" ", -1))
+                .collect(Collectors.toMap(
+                        words -> words[0],
+                        words -> BitSet.valueOf(Base64.getDecoder().decode(words[1]))));
     }
 
     private Path place(String image) {
@@ -66,6 +78,7 @@ public record ChangeNotes(VolumeLayout layout) {
 
     /** Without the ctime, which each start changes by giving the disks to the machine's user. */
     private static String identity(LiveFile file) throws IOException {
-        return Files.readString(BOOT_ID).strip() + " " + file.inode() + " " + file.size() + " " + file.attributes().mtime();
+        return Files.readString(BOOT_ID).strip() + " " + file.inode() + " " + file.size() + " "
+                + file.attributes().mtime();
     }
 }

@@ -25,7 +25,8 @@ public record ImageScan(Image from, BitSet stale) {
     /** @param size of the live file */
     public void read(Path live, long size, Sink sink) throws IOException {
         int count = Blocks.count(size);
-        try (LiveInput input = LiveInput.open(live, from.path()); Arena arena = Arena.ofConfined()) {
+        try (LiveInput input = LiveInput.open(live, from.path());
+                Arena arena = Arena.ofConfined()) {
             MemorySegment buffer = arena.allocate(Blocks.BLOCK);
             long data = -1;
             int block = next(0, count);
@@ -41,7 +42,8 @@ public record ImageScan(Image from, BitSet stale) {
                     }
                     sink.put(block, buffer.asByteBuffer());
                 } else if (from.page(block / Image.PAGE).equals(BlockHash.HOLE)) {
-                    after = (int) Math.min(Math.min(data / Blocks.BLOCK, count), (block / Image.PAGE + 1L) * Image.PAGE);
+                    after = (int)
+                            Math.min(Math.min(data / Blocks.BLOCK, count), (block / Image.PAGE + 1L) * Image.PAGE);
                 } else {
                     sink.put(block, ByteBuffer.wrap(Blocks.ZEROS));
                 }

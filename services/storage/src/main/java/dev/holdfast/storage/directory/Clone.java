@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Makes plain files again out of a stored snapshot, which stays as it is. The copying is done by the kernel
@@ -31,15 +32,15 @@ import java.util.List;
  */
 final class Clone implements AutoCloseable {
 
-    private final GuestVolume volume;
+    private final Function<Entry.Image, Standby> standby;
     private final Stored stored;
     private final Path target;
     private final FileCalls calls = new FileCalls();
     private final Restoration restoration = new Restoration(calls);
     private final List<Path> written = new ArrayList<>();
 
-    private Clone(GuestVolume volume, Stored stored, Path target) {
-        this.volume = volume;
+    private Clone(Function<Entry.Image, Standby> standby, Stored stored, Path target) {
+        this.standby = standby;
         this.stored = stored;
         this.target = target;
     }
@@ -49,9 +50,9 @@ final class Clone implements AutoCloseable {
      *
      * @return what of owners and attributes could not be given to its files here; null if all could
      */
-    static String make(GuestVolume volume, Stored stored, Path target) throws IOException {
+    static String make(Function<Entry.Image, Standby> standby, Stored stored, Path target) throws IOException {
         Failure.requireRoom(target.getParent(), stored.manifest().treeBytes());
-        try (Clone clone = new Clone(volume, stored, target)) {
+        try (Clone clone = new Clone(standby, stored, target)) {
             clone.make();
             return clone.restoration.problems();
         }
@@ -83,7 +84,7 @@ final class Clone implements AutoCloseable {
                 written.add(path);
             }
             case Entry.Image image -> {
-                new Standby(volume.layout, volume.images, image).moveTo(path);
+                standby.apply(image).moveTo(path);
                 restoration.give(path, name(image), image.attributes());
                 written.add(path);
             }

@@ -1,10 +1,12 @@
 package dev.holdfast.storage.directory;
 
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.ChangeNotes;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Reflink;
 import dev.holdfast.storage.image.Standby;
+import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Stored;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** Volumes as plain directories, on any file system that has hard links. See the package description for the layout. */
@@ -103,6 +106,28 @@ public final class DirectoryDriver implements VolumeDriver {
             FileTree.delete(VolumeLayout.of(driver.folder, guest).disks());
         }
         return driver;
+    }
+
+    /** Fills an empty folder with the files of a snapshot. It only reads the volume, so it needs no driver and may run beside one. */
+    public static void copySnapshot(Path folder, String guest, String snapshot, Path target, LongConsumer done) throws IOException {
+        GuestVolume volume = new GuestVolume(VolumeLayout.of(folder, guest));
+        Stored stored = volume.store.find(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot));
+        VolumeLayout work = new VolumeLayout(guest, target.resolveSibling(target.getFileName() + ".work"));
+        long[] pages = {0};
+        try {
+            FileTree.delete(work.folder());
+            Durable.createDirectory(work.folder());
+            for (Entry.Image image : stored.manifest().images()) {
+                new Standby(work, volume.images, image).update(_ -> done.accept(++pages[0] * Entry.Image.PAGE * Blocks.BLOCK));
+            }
+            Files.delete(target);
+            String problems = Clone.make(image -> new Standby(work, volume.images, image), stored, target);
+            if (problems != null) {
+                throw new IOException("the copy would be without " + problems + ". Run this as the user that runs the node");
+            }
+        } finally {
+            FileTree.delete(work.folder());
+        }
     }
 
     /** To be used instead of this one. It stores disks as images only once every node that may receive can read those. */

@@ -1,6 +1,5 @@
 package dev.holdfast.storage.directory;
 
-import dev.holdfast.backup.disk.Disk;
 import dev.holdfast.storage.image.ImageReader;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.StoredSnapshot;
@@ -46,9 +45,10 @@ final class HeldSnapshot implements ReadableSnapshot {
     }
 
     @Override
-    public List<Disk> images() throws IOException {
+    public List<ReadableSnapshot.Disk> images() throws IOException {
         return volume.imagesOf(snapshot.id()).stream()
-                .map(image -> new Disk(image.path(), image.size(), () -> new ImageReader(volume.images, image).stream()))
+                .map(image ->
+                        new ReadableSnapshot.Disk(image.path(), image.size(), () -> new ImageReader(volume.images, image).stream()))
                 .toList();
     }
 

@@ -76,7 +76,10 @@ final class ImageWork {
 
     /** Chooses the images, and reads what QEMU will not copy. */
     void draft(SnapshotRequest request) throws IOException {
-        Set<String> before = base.stream().flatMap(manifest -> manifest.images().stream()).map(Image::path).collect(Collectors.toSet());
+        Set<String> before = base.stream()
+                .flatMap(manifest -> manifest.images().stream())
+                .map(Image::path)
+                .collect(Collectors.toSet());
         if (machine == null && (request.pause() != Pause.NOT_RUNNING || before.isEmpty())) {
             return;
         }
@@ -107,7 +110,8 @@ final class ImageWork {
         ImageScan scan = scanOf(file);
         drafts.put(file.path(), read(file, scan));
         if (notes.describe(file.path()).ctime() != file.ctime()) {
-            throw new IOException("'" + file.path() + "' is no disk of the running machine, and changed while it was read");
+            throw new IOException(
+                    "'" + file.path() + "' is no disk of the running machine, and changed while it was read");
         }
         if (scan.stale() != null || file.quietAt(begun)) {
             atRest.add(file);
@@ -121,7 +125,9 @@ final class ImageWork {
             return new Tracking(markOf(base.orElseThrow().snapshot()), new ImageScan(last, new BitSet()));
         }
         Tracking tracking = volume.tracking(file.path());
-        if (tracking == null || !marks.contains(tracking.mark()) || tracking.scan().from().size() > file.size()) {
+        if (tracking == null
+                || !marks.contains(tracking.mark())
+                || tracking.scan().from().size() > file.size()) {
             // In this order: whatever was written before the mark has made the note invalid.
             String mark = machine.mark(file.path());
             tracking = new Tracking(mark, scanOf(file));
@@ -134,7 +140,8 @@ final class ImageWork {
         Map<String, BitSet> changed = notes.read(file.path());
         for (StoredSnapshot noted : volume.store.all().reversed()) {
             BitSet stale = changed.get(markOf(noted.snapshot()));
-            Image image = stale == null ? null : imageIn(volume.store.find(noted.id()).map(Stored::manifest), file);
+            Image image =
+                    stale == null ? null : imageIn(volume.store.find(noted.id()).map(Stored::manifest), file);
             if (image != null && image.size() > 0) {
                 return new ImageScan(image, stale);
             }
@@ -143,7 +150,9 @@ final class ImageWork {
     }
 
     private static Image imageIn(Optional<Manifest> manifest, LiveFile file) {
-        return manifest.map(found -> found.image(file.path())).filter(image -> image.size() <= file.size()).orElse(Image.empty(file.path()));
+        return manifest.map(found -> found.image(file.path()))
+                .filter(image -> image.size() <= file.size())
+                .orElse(Image.empty(file.path()));
     }
 
     static String markOf(Snapshot snapshot) {
@@ -162,7 +171,9 @@ final class ImageWork {
 
     /** A long reading must not hold the volume of a machine that has ended. */
     private void requireMachine() throws IOException {
-        if (machine != null && !machine.files().isEmpty() && System.nanoTime() - askedAt > ASK_MACHINE_EVERY.toNanos()) {
+        if (machine != null
+                && !machine.files().isEmpty()
+                && System.nanoTime() - askedAt > ASK_MACHINE_EVERY.toNanos()) {
             machine.marks(machine.files().getFirst());
             askedAt = System.nanoTime();
         }
@@ -180,7 +191,8 @@ final class ImageWork {
     List<Image> complete(Optional<DiskCopies> copies) throws IOException {
         for (String disk : since.keySet()) {
             try (ImageWriter writer = new ImageWriter(volume.images, drafts.get(disk), steps)) {
-                LiveFile file = copies.orElseThrow(() -> new IOException("the machine has ended")).readChanges(disk, writer::put);
+                LiveFile file = copies.orElseThrow(() -> new IOException("the machine has ended"))
+                        .readChanges(disk, writer::put);
                 drafts.put(disk, writer.finish(file.attributes(), file.size()));
             }
         }

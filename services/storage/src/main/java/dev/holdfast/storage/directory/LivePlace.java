@@ -77,7 +77,7 @@ final class LivePlace {
         FileTree.delete(working);
         Durable.createDirectory(layout.partial());
         standBy(snapshot);
-        String problems = Clone.make(volume, stored, working);
+        String problems = Clone.make(image -> new Standby(layout, volume.images, image), stored, working);
         volume.standby = "";
         if (problems != null) {
             LOG.warn("{} was made from {} without {}", layout.live(), snapshot, problems);

@@ -18,7 +18,9 @@ record BlockFile(Path path, FileChannel channel) implements Closeable {
     }
 
     static BlockFile toWrite(Path path) throws IOException {
-        return new BlockFile(path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
+        return new BlockFile(
+                path,
+                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
     /** The buffer is left with fewer bytes than a block at the end of the file. */

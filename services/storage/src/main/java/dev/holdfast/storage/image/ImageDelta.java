@@ -40,7 +40,10 @@ public record ImageDelta(ImageStore store, Image base, Image image) {
     /** One for each image of the manifest, in its order. */
     public static List<ImageDelta> of(ImageStore store, Optional<Stored> base, Manifest manifest) {
         return manifest.images().stream()
-                .map(image -> new ImageDelta(store, base.map(found -> found.manifest().image(image.path())).orElse(Image.empty(image.path())), image))
+                .map(image -> new ImageDelta(
+                        store,
+                        base.map(found -> found.manifest().image(image.path())).orElse(Image.empty(image.path())),
+                        image))
                 .toList();
     }
 
@@ -54,7 +57,8 @@ public record ImageDelta(ImageStore store, Image base, Image image) {
     }
 
     private void forEach(Visitor visitor) throws IOException {
-        try (ImageReader before = new ImageReader(store, base); ImageReader now = new ImageReader(store, image)) {
+        try (ImageReader before = new ImageReader(store, base);
+                ImageReader now = new ImageReader(store, image)) {
             for (int page = 0; page < image.pages().count(); page++) {
                 if (image.page(page).equals(base.page(page))) {
                     continue;
@@ -97,9 +101,12 @@ public record ImageDelta(ImageStore store, Image base, Image image) {
         long received = 0;
         int last = END;
         try (ImageWriter writer = new ImageWriter(store, base, steps)) {
-            for (int block = fill(stream, head).getInt(0); block != END; block = fill(stream, head).getInt(0)) {
+            for (int block = fill(stream, head).getInt(0);
+                    block != END;
+                    block = fill(stream, head).getInt(0)) {
                 if (block <= last || block >= Blocks.count(image.size())) {
-                    throw new WrongContent("'%s': block %d cannot follow block %d".formatted(image.path(), block, last));
+                    throw new WrongContent(
+                            "'%s': block %d cannot follow block %d".formatted(image.path(), block, last));
                 }
                 long version = head.getLong(Integer.BYTES);
                 writer.put(block, version, version == Page.HOLE ? ImageReader.ZEROS : fill(stream, bytes));

@@ -97,7 +97,10 @@ public final class ImageStore {
     }
 
     private Stream<Path> indexes(Image image) {
-        return IntStream.iterate(image.pages().nextData(0), page -> page >= 0, page -> image.pages().nextData(page + 1))
+        return IntStream.iterate(
+                        image.pages().nextData(0),
+                        page -> page >= 0,
+                        page -> image.pages().nextData(page + 1))
                 .mapToObj(page -> folder(image.path(), page).index(image.page(page)));
     }
 
@@ -113,7 +116,9 @@ public final class ImageStore {
         // After a failure, all is looked at again.
         listed = false;
         drafts.get().stream().flatMap(this::indexes).forEach(unused::remove);
-        for (Path home : Stream.of(layout.snapshots(), layout.replicas()).filter(Files::exists).toList()) {
+        for (Path home : Stream.of(layout.snapshots(), layout.replicas())
+                .filter(Files::exists)
+                .toList()) {
             for (Path snapshot : FileTree.children(home)) {
                 imagesOf(snapshot).stream().flatMap(this::indexes).forEach(unused::remove);
             }

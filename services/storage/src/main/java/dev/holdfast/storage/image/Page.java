@@ -36,14 +36,16 @@ final class Page {
 
     static Page read(Path file) throws IOException {
         Page page = new Page(Files.readAllBytes(file));
-        if (page.table.limit() != TRAILER + Integer.BYTES || page.table.getInt(TRAILER) != checksum(page.table.slice(0, TRAILER))) {
+        if (page.table.limit() != TRAILER + Integer.BYTES
+                || page.table.getInt(TRAILER) != checksum(page.table.slice(0, TRAILER))) {
             throw new WrongContent("the index " + file + " is damaged");
         }
         return page;
     }
 
     void write(Path file) throws IOException {
-        Durable.write(file, table.putInt(TRAILER, checksum(table.slice(0, TRAILER))).duplicate());
+        Durable.write(
+                file, table.putInt(TRAILER, checksum(table.slice(0, TRAILER))).duplicate());
     }
 
     static int checksum(ByteBuffer bytes) {
@@ -67,7 +69,9 @@ final class Page {
 
     void set(int block, long version, int sum, int slot) {
         int index = block % Image.PAGE;
-        table.putLong(index * Long.BYTES, version).putInt(SUMS + index * Integer.BYTES, sum).putInt(SLOTS + index * Integer.BYTES, slot);
+        table.putLong(index * Long.BYTES, version)
+                .putInt(SUMS + index * Integer.BYTES, sum)
+                .putInt(SLOTS + index * Integer.BYTES, slot);
     }
 
     void addSlotsTo(BitSet used) {

@@ -33,7 +33,9 @@ record PageFolder(Path path) {
     }
 
     List<Path> indexes() throws IOException {
-        return FileTree.children(path).stream().filter(file -> !file.endsWith(DATA)).toList();
+        return FileTree.children(path).stream()
+                .filter(file -> !file.endsWith(DATA))
+                .toList();
     }
 
     BitSet usedSlots() throws IOException {

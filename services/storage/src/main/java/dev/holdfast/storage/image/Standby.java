@@ -65,7 +65,9 @@ public final class Standby {
 
     private static long held(Path file) throws IOException {
         try (FileCalls calls = new FileCalls()) {
-            return Files.exists(file) ? calls.status(FileCalls.ABSOLUTE, Names.absolute(file)).held() : 0;
+            return Files.exists(file)
+                    ? calls.status(FileCalls.ABSOLUTE, Names.absolute(file)).held()
+                    : 0;
         }
     }
 
@@ -75,12 +77,14 @@ public final class Standby {
             clear();
         }
         byte[] ids = Files.exists(table) ? Files.readAllBytes(table) : new byte[0];
-        IntFunction<BlockHash> had = page -> page < ids.length / Blocks.HASH ? BlockHash.at(ids, page * Blocks.HASH) : BlockHash.HOLE;
+        IntFunction<BlockHash> had =
+                page -> page < ids.length / Blocks.HASH ? BlockHash.at(ids, page * Blocks.HASH) : BlockHash.HOLE;
         if (image.dataBytes() > held(raw) + ImageWriter.SYNC_EVERY) {
             store.requireRoom(image.dataBytes() - held(raw));
         }
         note(page -> had.apply(page).equals(image.page(page)) ? image.page(page) : UNKNOWN);
-        try (BlockFile file = BlockFile.toWrite(raw); ImageReader reader = new ImageReader(store, image)) {
+        try (BlockFile file = BlockFile.toWrite(raw);
+                ImageReader reader = new ImageReader(store, image)) {
             file.resize(image.size());
             long unsynced = 0;
             for (int page = 0; page < image.pages().count(); page++) {
@@ -150,7 +154,8 @@ public final class Standby {
 
     private void note(IntFunction<BlockHash> pages) throws IOException {
         ByteBuffer ids = ByteBuffer.allocate(image.pages().count() * Blocks.HASH);
-        IntStream.range(0, image.pages().count()).forEach(page -> ids.put(pages.apply(page).bytes()));
+        IntStream.range(0, image.pages().count())
+                .forEach(page -> ids.put(pages.apply(page).bytes()));
         Durable.replace(table, ids.array());
     }
 }

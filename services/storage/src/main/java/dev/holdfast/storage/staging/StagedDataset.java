@@ -1,13 +1,16 @@
 package dev.holdfast.storage.staging;
 
+import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.zfs.command.Zfs;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
+import dev.holdfast.storage.zfs.command.ZfsStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** In a dataset of its own, {@code DATASET/_import-GUEST}, which becomes {@code DATASET/GUEST/live} by a rename. */
 final class StagedDataset implements StagedVolume {
@@ -17,14 +20,18 @@ final class StagedDataset implements StagedVolume {
     private static final String PARTIAL = "partial";
     private static final String WHOLE = "whole";
     private static final String NEW = "new";
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int PIECE = 1 << 20;
 
-    private final Zfs zfs = new ZfsCommand(Duration.ofSeconds(60));
+    private final Zfs zfs = new ZfsCommand(LIMIT);
     private final Path mount;
     private final String staged;
     private final String live;
+    private final String root;
 
     StagedDataset(Path volumes, String root, String guest) {
         this.mount = StagedVolume.place(volumes).resolve(guest);
+        this.root = root;
         this.staged = root + "/_import-" + guest;
         this.live = root + "/" + guest + "/live";
     }
@@ -56,6 +63,33 @@ final class StagedDataset implements StagedVolume {
         FileSystemSync.of(mount);
         zfs.runOnceFree(List.of("zfs", "unmount", staged));
         zfs.run(List.of("zfs", "set", PROPERTY + "=" + WHOLE, staged));
+    }
+
+    /** Not a ZFS clone, which would keep its original from being deleted. */
+    @Override
+    public void copyFrom(String guest, String snapshot, LongConsumer done) throws IOException {
+        String source = zfs.run(List.of("zfs", "get", "-Hp", "-r", "-o", "value,name", "guid", root + "/" + guest)).stream()
+                .filter(line -> line.startsWith(snapshot + "\t")).map(line -> line.substring(snapshot.length() + 1))
+                .findFirst().orElseThrow(() -> Failure.noSnapshot(snapshot));
+        if (zfs.run(List.of("zfs", "list", "-H", "-o", "name", "-t", "filesystem,volume", "-r", source.replaceFirst("@.*", ""))).size() > 1) {
+            throw new IOException("its volume has child datasets. Copy it with 'backup restore --as' instead");
+        }
+        zfs.runOnceFree(List.of("zfs", "destroy", "-r", staged), "does not exist");
+        try (ZfsStream send = zfs.start(List.of("zfs", "send", source)); ZfsStream receive = zfs.start(List.of("zfs", "receive", "-u", staged))) {
+            long bytes = 0;
+            for (byte[] piece = send.output().readNBytes(PIECE); piece.length > 0; piece = send.output().readNBytes(PIECE)) {
+                receive.input().write(piece);
+                bytes += piece.length;
+                done.accept(bytes);
+            }
+            receive.input().close();
+            send.finish(LIMIT);
+            receive.finish(LIMIT);
+        }
+        zfs.runOnceFree(List.of("zfs", "destroy", source.replaceFirst("[^@]*", staged)));
+        for (String property : List.of("canmount=noauto", "atime=off", "readonly=off", PROPERTY + "=" + WHOLE)) {
+            zfs.run(List.of("zfs", "set", property, staged));
+        }
     }
 
     @Override

@@ -4,12 +4,14 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.directory.DirectoryDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** In a plain directory: {@code volumes/.import/GUEST.partial}, and {@code volumes/.import/GUEST} once it is whole. */
 final class StagedFolder implements StagedVolume {
@@ -57,6 +59,14 @@ final class StagedFolder implements StagedVolume {
             Durable.sync(file);
         }
         Durable.sync(partial);
+    }
+
+    @Override
+    public void copyFrom(String guest, String snapshot, LongConsumer done) throws IOException {
+        discard();
+        Path target = open();
+        DirectoryDriver.copySnapshot(target.getParent().getParent(), guest, snapshot, target, done);
+        complete();
     }
 
     @Override

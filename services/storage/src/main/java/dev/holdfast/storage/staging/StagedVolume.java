@@ -7,6 +7,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /** What was brought to this node for one guest that has not started yet. */
 public interface StagedVolume {
@@ -40,6 +41,13 @@ public interface StagedVolume {
 
     /** All that was written is whole, and on the disk: the guest may start with it. */
     void complete() throws IOException;
+
+    /**
+     * Makes it a whole copy of another guest's snapshot on this node, which retention must keep meanwhile.
+     *
+     * @param done hears how many bytes are written
+     */
+    void copyFrom(String guest, String snapshot, LongConsumer done) throws IOException;
 
     /** Deletes it, whole or not. */
     void discard() throws IOException;

@@ -81,7 +81,9 @@ class ImagesTest {
         for (long zone : ZONES) {
             write(zone, ZONE, false);
         }
-        first = ((SnapshotOutcome.Taken) owner.driver.snapshot(owner.request(1, 1, Pause.NOT_RUNNING, new Diskless(List.of())))).snapshot();
+        first = ((SnapshotOutcome.Taken)
+                        owner.driver.snapshot(owner.request(1, 1, Pause.NOT_RUNNING, new Diskless(List.of()))))
+                .snapshot();
     }
 
     private void write(long offset, int length, boolean zeros) throws IOException {
@@ -89,7 +91,8 @@ class ImagesTest {
         if (!zeros) {
             random.nextBytes(bytes);
         }
-        try (RandomAccessFile disk = new RandomAccessFile(owner.live().resolve(DISK).toFile(), "rw")) {
+        try (RandomAccessFile disk =
+                new RandomAccessFile(owner.live().resolve(DISK).toFile(), "rw")) {
             disk.seek(offset);
             disk.write(bytes);
         }
@@ -97,7 +100,8 @@ class ImagesTest {
 
     private static byte[] content(Store store) throws IOException {
         byte[] all = new byte[ZONES.size() * ZONE];
-        try (RandomAccessFile disk = new RandomAccessFile(store.live().resolve(DISK).toFile(), "r")) {
+        try (RandomAccessFile disk =
+                new RandomAccessFile(store.live().resolve(DISK).toFile(), "r")) {
             assertThat(disk.length()).isEqualTo(SIZE);
             for (int zone = 0; zone < ZONES.size(); zone++) {
                 disk.seek(ZONES.get(zone));
@@ -109,7 +113,8 @@ class ImagesTest {
 
     @Test
     void aTerabyteMovesBackAndForthWholeWhateverIsCut() throws IOException {
-        String common = target.receiveWhole(owner.stream(Optional.empty(), first.id())).id();
+        String common =
+                target.receiveWhole(owner.stream(Optional.empty(), first.id())).id();
         for (int epoch = 1; epoch <= 8; epoch++) {
             for (int round = 0; round < 4; round++) {
                 common = replicateWithCuts(epoch, common);
@@ -119,28 +124,37 @@ class ImagesTest {
             stepsLeft = -1;
             target = Store.open(target.folder, steps);
             assertThat(target.promote(epoch + 1)).isInstanceOf(Promotion.Outcome.Promoted.class);
-            assertThat(Arrays.mismatch(content(target), content(owner))).as("epoch %d", epoch).isEqualTo(-1);
+            assertThat(Arrays.mismatch(content(target), content(owner)))
+                    .as("epoch %d", epoch)
+                    .isEqualTo(-1);
             assertThat(owner.driver.dropLiveHeldBy(Store.GUEST, common)).isTrue();
             Store before = owner;
             owner = target;
             target = before;
         }
         owner.driver.retain(Store.GUEST, 1, Set.of());
-        assertThat(held(owner.guestFolder().resolve("images"))).as("old blocks are freed").isLessThan(ZONES.size() * ZONE + 3 * BLOCK);
+        assertThat(held(owner.guestFolder().resolve("images")))
+                .as("old blocks are freed")
+                .isLessThan(ZONES.size() * ZONE + 3 * BLOCK);
     }
 
     private String replicateWithCuts(int epoch, String common) throws IOException {
         for (int i = 0; i < 3; i++) {
             int offset = random.nextInt(ZONE);
-            write(ZONES.get(random.nextInt(ZONES.size())) + offset, random.nextInt(ZONE - offset + 1), random.nextBoolean());
+            write(
+                    ZONES.get(random.nextInt(ZONES.size())) + offset,
+                    random.nextInt(ZONE - offset + 1),
+                    random.nextBoolean());
         }
         stepsLeft = random.nextInt(8);
         owner.trySnapshot(epoch, owner.driver.nextSequence(Store.GUEST, epoch));
         stepsLeft = -1;
         owner = random.nextBoolean() ? owner : Store.open(owner.folder, steps);
-        String id = owner.snapshot(epoch, owner.driver.nextSequence(Store.GUEST, epoch)).id();
+        String id = owner.snapshot(epoch, owner.driver.nextSequence(Store.GUEST, epoch))
+                .id();
         byte[] stream = owner.stream(Optional.of(common).filter(_ -> random.nextInt(4) > 0), id);
-        assertThat(target.receive(Arrays.copyOf(stream, random.nextInt(stream.length)))).isInstanceOf(ReceiveOutcome.Failed.class);
+        assertThat(target.receive(Arrays.copyOf(stream, random.nextInt(stream.length))))
+                .isInstanceOf(ReceiveOutcome.Failed.class);
         target = random.nextBoolean() ? target : Store.open(target.folder, steps);
         target.receiveWhole(stream);
         stepsLeft = random.nextInt(4);
@@ -156,7 +170,8 @@ class ImagesTest {
 
     private static long held(Path folder) throws IOException {
         long bytes = 0;
-        try (Stream<Path> files = Files.walk(folder); FileCalls calls = new FileCalls()) {
+        try (Stream<Path> files = Files.walk(folder);
+                FileCalls calls = new FileCalls()) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 bytes += calls.status(FileCalls.ABSOLUTE, file.toString()).held();
             }
@@ -168,7 +183,8 @@ class ImagesTest {
     void anIncrementHoldsWhatChangedAndAPromotionCopiesNothing() throws IOException {
         target.receiveWhole(owner.stream(Optional.empty(), first.id()));
         write(BLOCK, 10, false);
-        byte[] increment = owner.stream(Optional.of(first.id()), owner.snapshot(1, 2).id());
+        byte[] increment =
+                owner.stream(Optional.of(first.id()), owner.snapshot(1, 2).id());
         assertThat(increment.length).isBetween(BLOCK, BLOCK + 1024);
         target.receiveWhole(increment);
         target.driver.standBy(Store.GUEST);
@@ -195,7 +211,10 @@ class ImagesTest {
 
         target.receiveWhole(stream);
         Files.write(target.guestFolder().resolve("images/" + DISK + "/0/data"), new byte[16], StandardOpenOption.WRITE);
-        assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Refused.class).asString().contains("is damaged");
+        assertThat(target.promote(2))
+                .isInstanceOf(Promotion.Outcome.Refused.class)
+                .asString()
+                .contains("is damaged");
     }
 
     @Test
@@ -203,7 +222,8 @@ class ImagesTest {
         try (ReadableSnapshot snapshot = owner.driver.read(Store.GUEST, first.id());
                 InputStream disk = snapshot.images().getFirst().content().get()) {
             assertThat(snapshot.images().getFirst().bytes()).isEqualTo(SIZE);
-            assertThat(Arrays.mismatch(disk.readNBytes(ZONE), Arrays.copyOf(content(owner), ZONE))).isEqualTo(-1);
+            assertThat(Arrays.mismatch(disk.readNBytes(ZONE), Arrays.copyOf(content(owner), ZONE)))
+                    .isEqualTo(-1);
         }
     }
 }

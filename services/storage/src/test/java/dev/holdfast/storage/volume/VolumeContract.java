@@ -12,6 +12,7 @@ import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Promotion;
+import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.promotion.Supersession;
 import dev.holdfast.storage.promotion.VolumeGate;
 import java.io.IOException;
@@ -67,6 +68,35 @@ public abstract class VolumeContract {
         assertThat(content(target)).isEqualTo(content(owner));
         assertThat(ids(target.driver.replicas(Store.GUEST))).hasSize(2).contains(base.get());
         assertThat(target.driver.snapshots(Store.GUEST)).isEmpty();
+    }
+
+    @Test
+    void aRollbackKeepsWhatItReplacesAndItsTargetFollows() throws Exception {
+        Files.writeString(owner.live().resolve("chart"), "whole");
+        String named = owner.snapshot(1, 1).id();
+        Files.writeString(owner.live().resolve("chart"), "broken");
+        String later = owner.snapshot(1, 2).id();
+        // The named one arrives late, behind a newer one.
+        target.receiveWhole(owner.stream(Optional.empty(), later));
+        target.receiveWhole(owner.stream(Optional.empty(), named));
+        owner.driver.retain(Store.GUEST, 1, Set.of(named));
+
+        new Rollback(owner.driver, Store.GUEST).to(new LiveOrigin(2, Store.LIFE, named), 1);
+        Files.writeString(owner.live().resolve("note"), "written by a start that was never confirmed");
+        new Rollback(owner.driver, Store.GUEST).to(new LiveOrigin(3, Store.LIFE, named), 1);
+
+        assertThat(owner.live().resolve("chart")).hasContent("whole");
+        assertThat(owner.live().resolve("note")).exists();
+        assertThat(owner.driver.asides(Store.GUEST)).extracting(Aside::name).containsExactly("before-rollback");
+        String next = owner.snapshot(3, 1).id();
+        Optional<StoredSnapshot> base = target.driver.newestCommon(Store.GUEST, owner.driver.bases(Store.GUEST, next));
+        target.receiveWhole(owner.stream(Optional.of(base.orElseThrow().id()), next));
+        target.promote(4);
+        assertThat(content(target)).isEqualTo(content(owner));
+
+        owner.driver.deleteAside(Store.GUEST, "before-rollback");
+        new Rollback(owner.driver, Store.GUEST).to(new LiveOrigin(5, Store.LIFE, later), 4);
+        assertThat(owner.live().resolve("chart")).as("forward again").hasContent("broken");
     }
 
     @Test

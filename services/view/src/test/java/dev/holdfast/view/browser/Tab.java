@@ -106,6 +106,14 @@ public final class Tab {
         ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key.name, "windowsVirtualKeyCode", key.code));
     }
 
+    /** Presses the key of each character, for a page that listens to keys. */
+    public void pressKeys(String text) throws Exception {
+        for (String key : text.split("")) {
+            ask("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "text", key));
+            ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
+        }
+    }
+
     /** Types into what has the focus. */
     public void type(String text) throws Exception {
         ask("Input.insertText", Map.of("text", text));

@@ -185,6 +185,11 @@ final class AlertConditions {
     }
 
     private void ofSupervision(GuestState guest) {
+        SupervisionFindings.failedUpdate(guest)
+                .ifPresent(advice -> add(
+                        own(Kind.GUEST, guest),
+                        "Guest " + guest.name() + " has not answered since its maintenance; " + advice,
+                        Duration.ZERO));
         if (SupervisionFindings.keepsRestarting(state, guest)) {
             add(own(Kind.GUEST, guest), AlertWords.keepsRestarting(guest), Duration.ZERO);
         }

@@ -28,6 +28,7 @@ public final class GuestReports {
             case GuestReport.GuestStarted started -> onStarted(turn, guest, runner);
             case GuestReport.GuestHealth health -> onHealth(turn, guest, runner, health);
             case GuestReport.GuestAlive alive -> onAlive(turn, guest, runner, alive);
+            case GuestReport.ActionPerformed performed -> ActionRules.answer(turn, guest, performed);
             // These two are discharged, if they named a possible runner, by the stage before.
             case GuestReport.GuestStopped stopped -> { }
             case GuestReport.StartFailed failed when failed.isOfOlderVolume() -> onOlderVolume(turn, guest, failed);

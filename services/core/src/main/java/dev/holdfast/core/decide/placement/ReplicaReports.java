@@ -28,6 +28,9 @@ public final class ReplicaReports {
             return;
         }
         turn.observe(state -> Observation.copying(state, report));
+        if (!guest.snapshots().isEmpty()) {
+            SnapshotRules.hear(turn, guest, report);
+        }
         switch (report) {
             case ReplicaReport.Replicated replicated ->
                 turn.observe(state -> Observation.replicated(state, replicated));

@@ -7,6 +7,7 @@ import dev.holdfast.core.decide.backup.BackupRequests;
 import dev.holdfast.core.decide.fencing.FenceCommands;
 import dev.holdfast.core.decide.fencing.WatchdogRules;
 import dev.holdfast.core.decide.membership.NodeCommands;
+import dev.holdfast.core.decide.placement.ActionRules;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.placement.Deletions;
 import dev.holdfast.core.decide.placement.DrillRule;
@@ -14,6 +15,7 @@ import dev.holdfast.core.decide.placement.GuestMaintenance;
 import dev.holdfast.core.decide.placement.ReplicationCommands;
 import dev.holdfast.core.decide.placement.Restores;
 import dev.holdfast.core.decide.placement.SeenRule;
+import dev.holdfast.core.decide.placement.SnapshotRules;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
@@ -54,6 +56,9 @@ public final class Commands {
             case OperatorCommand.RenameGuest rename -> onGuest(turn, command, guest -> Renames.answer(turn, guest, rename));
             case OperatorCommand.ReplaceVolume replace ->
                 onGuest(turn, command, guest -> Restores.answer(turn, guest, replace, command.who()));
+            case OperatorCommand.SnapshotCommand _ -> onGuest(turn, command, guest -> SnapshotRules.answer(turn, guest, command));
+            case OperatorCommand.RequestAction action ->
+                ActionRules.order(turn, command, action).ifPresent(refusal -> answer(turn, command, refusal));
             case OperatorCommand.DeleteGuestData delete -> answer(turn, command, Deletions.answer(turn, delete.guest()));
             case OperatorCommand.DeclareGuest _, OperatorCommand.ConfirmOff _ -> { }
             case OperatorCommand.DrainNode _ -> onNode(turn, command, node -> NodeCommands.drain(turn, node));

@@ -216,6 +216,7 @@ final class ColdStartModel implements Model<World> {
     private World carriedOut(World world, Machine machine, GuestEvent.GuestOrder order) {
         Duration now = decider.time(world.round());
         return switch (order) {
+            case GuestEvent.PerformAction _ -> world.withWrong("nobody asked for an action");
             case GuestEvent.StartGuest start -> {
                 boolean twice = world.machines().stream().anyMatch(other -> other.runs() > 0);
                 World next = world.with(machine.runs(start.epoch()))

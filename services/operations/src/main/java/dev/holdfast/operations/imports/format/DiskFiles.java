@@ -77,7 +77,7 @@ public final class DiskFiles {
      *
      * @param described null if the description says none
      */
-    DiskImage image(Path file, ImageFormat described) {
+    public DiskImage image(Path file, ImageFormat described) {
         ImageFormat byName = file.startsWith("/dev") ? ImageFormat.RAW : ImageFormat.isNamedLikeOne(file) ? ImageFormat.ofName(file) : null;
         List<DiskImage> said = Stream.of(format, described, byName).filter(Objects::nonNull).map(each -> DiskImage.of(file, each)).toList();
         if (said.isEmpty()) {

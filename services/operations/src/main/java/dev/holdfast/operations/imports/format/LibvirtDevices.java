@@ -24,11 +24,15 @@ record LibvirtDevices(Xml devices, Values values, DiskFiles files, ForeignMachin
             "memballoon", "memory ballooning",
             "shmem", "memory that it shared with its old host");
 
-    private static final Set<String> OF_DISK = Set.of("driver", "source", "target", "boot", "serial", "wwn", "address", "alias", "backingStore");
-    private static final Set<String> OF_CARD = Set.of("mac", "source", "model", "vlan", "link", "target", "address", "alias", "driver");
+    private static final Set<String> OF_DISK =
+            Set.of("driver", "source", "target", "boot", "serial", "wwn", "address", "alias", "backingStore");
+    private static final Set<String> OF_CARD =
+            Set.of("mac", "source", "model", "vlan", "link", "target", "address", "alias", "driver");
 
     void read() {
-        devices.all("disk").stream().sorted(Comparator.comparingLong(this::bootOrder)).forEach(this::disk);
+        devices.all("disk").stream()
+                .sorted(Comparator.comparingLong(this::bootOrder))
+                .forEach(this::disk);
         List<Xml> cards = devices.all("interface");
         for (int i = 0; i < cards.size(); i++) {
             card("interface " + (i + 1), cards.get(i));
@@ -37,7 +41,9 @@ record LibvirtDevices(Xml devices, Values values, DiskFiles files, ForeignMachin
     }
 
     private void other(Xml device) {
-        boolean isAgent = device.first("target").filter(target -> target.has("name", "org.qemu.guest_agent.0")).isPresent();
+        boolean isAgent = device.first("target")
+                .filter(target -> target.has("name", "org.qemu.guest_agent.0"))
+                .isPresent();
         // Every machine here has a screen, a keyboard, a mouse and one serial line.
         boolean isThere = device.name().matches("disk|interface|emulator|controller|graphics|input|console|panic")
                 || device.name().equals("serial") && device.has("type", "pty");
@@ -46,41 +52,56 @@ record LibvirtDevices(Xml devices, Values values, DiskFiles files, ForeignMachin
         } else if (device.name().equals("tpm")) {
             machine.tpm = new ForeignMachine.State("tpm", null, "");
         } else if (!isThere && !device.has("model", "none") && !device.has("type", "none")) {
-            machine.leaveOut(device.name(), MEANINGS.getOrDefault(device.name(), "a device that has no counterpart here"));
+            machine.leaveOut(
+                    device.name(), MEANINGS.getOrDefault(device.name(), "a device that has no counterpart here"));
         }
     }
 
     private long bootOrder(Xml disk) {
-        return disk.attributeOf("boot", "order").map(text -> values.number("boot order", text)).orElse(Long.MAX_VALUE);
+        return disk.attributeOf("boot", "order")
+                .map(text -> values.number("boot order", text))
+                .orElse(Long.MAX_VALUE);
     }
 
     private void disk(Xml disk) {
         String label = disk.attributeOf("target", "dev").orElse("disk");
-        String kind = values.word(label + ": device", disk.attribute("device").orElse("disk"), "disk", "lun", "cdrom", "floppy");
+        String kind = values.word(
+                label + ": device", disk.attribute("device").orElse("disk"), "disk", "lun", "cdrom", "floppy");
         Optional<String> source = source(disk, "file", "dev", "volume", "name");
         if (!kind.equals("disk") && !kind.equals("lun")) {
-            machine.leaveOut(label, "a drive for a " + kind + source.map(disc -> " with " + disc).orElse(""));
+            machine.leaveOut(
+                    label,
+                    "a drive for a " + kind
+                            + source.map(disc -> " with " + disc).orElse(""));
             return;
         }
         if (disk.within("encryption").findAny().isPresent()) {
             machine.refuse(label + ": libvirt encrypts it. Decrypt it with qemu-img convert, and delete <encryption>");
         }
-        disk.attributeOf("blockio", "logical_block_size").filter(size -> !size.equals("512")).ifPresent(size -> machine.refuse(
-                label + ": its sectors have " + size + " bytes, and those here 512. Move its data to such a disk first"));
+        disk.attributeOf("blockio", "logical_block_size")
+                .filter(size -> !size.equals("512"))
+                .ifPresent(size -> machine.refuse(label + ": its sectors have " + size
+                        + " bytes, and those here 512. Move its data to such a disk first"));
         // Without a word it is raw for libvirt, whatever is in it.
-        ImageFormat format = ImageFormat.ofDriver(label, disk.attributeOf("driver", "type").orElse("raw"));
+        ImageFormat format =
+                ImageFormat.ofDriver(label, disk.attributeOf("driver", "type").orElse("raw"));
         String serial = disk.textOf("serial").orElse(null);
-        String wwn = disk.textOf("wwn").map(digits -> digits.replaceFirst("^(0[xX])?", "0x")).orElse(null);
-        files.find(label, source(disk, "file", "dev").orElse("")).ifPresentOrElse(
-                found -> machine.disks.add(new ForeignMachine.Disk(label, files.image(found, format), bus(disk), serial, wwn)),
-                () -> machine.refuse("%s: %s is not a file on this host. Give its path with --disk %s=FILE"
-                        .formatted(label, source.orElse("its disk"), label)));
+        String wwn = disk.textOf("wwn")
+                .map(digits -> digits.replaceFirst("^(0[xX])?", "0x"))
+                .orElse(null);
+        files.find(label, source(disk, "file", "dev").orElse(""))
+                .ifPresentOrElse(
+                        found -> machine.disks.add(
+                                new ForeignMachine.Disk(label, files.image(found, format), bus(disk), serial, wwn)),
+                        () -> machine.refuse("%s: %s is not a file on this host. Give its path with --disk %s=FILE"
+                                .formatted(label, source.orElse("its disk"), label)));
         LibvirtFile.leaveOutRest(machine, label, disk, OF_DISK);
     }
 
     private Bus bus(Xml disk) {
         boolean virtioScsi = devices.all("controller").stream()
-                .anyMatch(each -> each.has("type", "scsi") && each.attribute("model").orElse("").startsWith("virtio"));
+                .anyMatch(each -> each.has("type", "scsi")
+                        && each.attribute("model").orElse("").startsWith("virtio"));
         String implied = disk.attributeOf("target", "dev").orElse("").startsWith("vd") ? "virtio" : "";
         return switch (disk.attributeOf("target", "bus").orElse(implied).toLowerCase(Locale.ROOT)) {
             case "virtio" -> Bus.VIRTIO;
@@ -99,24 +120,41 @@ record LibvirtDevices(Xml devices, Values values, DiskFiles files, ForeignMachin
                 .map(name -> name + source(card, "portgroup").map("/"::concat).orElse(""))
                 .orElse(label);
         machine.addCard(
-                new ForeignMachine.Card(label, card.attributeOf("mac", "address").orElse(null), network,
-                        card.attributeOf("model", "type").orElse(null), card.first("vlan").map(vlan -> vlan(label, vlan)).orElse(null)),
-                values.word(label + ": link state", card.attributeOf("link", "state").orElse("up"), "up", "down").equals("up"));
+                new ForeignMachine.Card(
+                        label,
+                        card.attributeOf("mac", "address").orElse(null),
+                        network,
+                        card.attributeOf("model", "type").orElse(null),
+                        card.first("vlan").map(vlan -> vlan(label, vlan)).orElse(null)),
+                values.word(
+                                label + ": link state",
+                                card.attributeOf("link", "state").orElse("up"),
+                                "up",
+                                "down")
+                        .equals("up"));
         LibvirtFile.leaveOutRest(machine, label, card, OF_CARD);
     }
 
     /** The VLAN whose frames the machine sees untagged; null for none. */
     private Integer vlan(String label, Xml vlan) {
         List<Xml> tags = vlan.all("tag");
-        Function<Xml, Integer> id = tag -> values.vlan(label + ": tag id", tag.attribute("id").orElse(""));
+        Function<Xml, Integer> id =
+                tag -> values.vlan(label + ": tag id", tag.attribute("id").orElse(""));
         boolean isTrunk = tags.size() > 1 || vlan.has("trunk", "yes");
         if (isTrunk) {
-            machine.leaveOut(label, "the VLAN trunks " + tags.stream().map(id).toList() + ". Give it one card for each VLAN");
+            machine.leaveOut(
+                    label, "the VLAN trunks " + tags.stream().map(id).toList() + ". Give it one card for each VLAN");
         }
-        return tags.stream().filter(tag -> !isTrunk || tag.has("nativeMode", "untagged")).findFirst().map(id).orElse(null);
+        return tags.stream()
+                .filter(tag -> !isTrunk || tag.has("nativeMode", "untagged"))
+                .findFirst()
+                .map(id)
+                .orElse(null);
     }
 
     private static Optional<String> source(Xml device, String... attributes) {
-        return Stream.of(attributes).flatMap(name -> device.attributeOf("source", name).stream()).findFirst();
+        return Stream.of(attributes)
+                .flatMap(name -> device.attributeOf("source", name).stream())
+                .findFirst();
     }
 }

@@ -18,17 +18,21 @@ record OvfExtensions(Xml system, Values values, ForeignMachine machine) {
 
     /** Ids of the items that boot, the first one first. */
     List<String> bootOrder() {
-        return system.within("BootOrderSection").flatMap(section -> section.attribute("instanceId").stream()).toList();
+        return system.within("BootOrderSection")
+                .flatMap(section -> section.attribute("instanceId").stream())
+                .toList();
     }
 
     private void vmware() {
         Set<String> others = new TreeSet<>();
-        for (Xml config : Stream.concat(system.within("Config"), system.within("ExtraConfig")).toList()) {
+        for (Xml config : Stream.concat(system.within("Config"), system.within("ExtraConfig"))
+                .toList()) {
             String key = config.attribute("key").orElse("");
             String value = config.attribute("value").orElse("");
             switch (key.toLowerCase(Locale.ROOT)) {
                 case "firmware" -> machine.firmware = firmware(value);
-                case "bootoptions.efisecurebootenabled", "uefi.secureboot.enabled" -> machine.secureBoot = values.flag(key, value);
+                case "bootoptions.efisecurebootenabled", "uefi.secureboot.enabled" ->
+                    machine.secureBoot = values.flag(key, value);
                 case "uuid", "uuid.bios" -> machine.uuid = values.uuid(key, value);
                 case "nvram" -> machine.uefiVariables = new ForeignMachine.State(key, null, "");
                 default -> {
@@ -44,11 +48,16 @@ record OvfExtensions(Xml system, Values values, ForeignMachine machine) {
     }
 
     private Firmware firmware(String text) {
-        return values.word("firmware", text, "bios", "efi", "uefi", "efi32", "efi64", "efidual").equals("bios") ? Firmware.BIOS : Firmware.UEFI;
+        return values.word("firmware", text, "bios", "efi", "uefi", "efi32", "efi64", "efidual")
+                        .equals("bios")
+                ? Firmware.BIOS
+                : Firmware.UEFI;
     }
 
     private void virtualBox(Xml box) {
-        box.attributeOf("Hardware", "uuid").or(() -> box.attribute("uuid")).ifPresent(text -> machine.uuid = values.uuid("uuid", text));
+        box.attributeOf("Hardware", "uuid")
+                .or(() -> box.attribute("uuid"))
+                .ifPresent(text -> machine.uuid = values.uuid("uuid", text));
         setting(box, "Platform", "architecture").ifPresent(machine::requirePc);
         setting(box, "Firmware", "type").ifPresent(type -> machine.firmware = firmware(type));
         machine.localTime = !setting(box, "RTC", "localOrUTC").orElse("local").equalsIgnoreCase("UTC");
@@ -56,19 +65,26 @@ record OvfExtensions(Xml system, Values values, ForeignMachine machine) {
             machine.tpm = new ForeignMachine.State("TrustedPlatformModule", null, "");
         }
         if (machine.firmware == Firmware.UEFI) {
-            machine.notes.add("VirtualBox's export does not say whether Secure Boot was on. If it was, set 'secureBoot: true'");
+            machine.notes.add(
+                    "VirtualBox's export does not say whether Secure Boot was on. If it was, set 'secureBoot: true'");
         }
         if (box.attribute("stateFile").isPresent()) {
-            machine.refuse("its state is saved, and that memory would be lost. Resume it and shut it down, then export it again");
+            machine.refuse(
+                    "its state is saved, and that memory would be lost. Resume it and shut it down, then export it again");
         }
-        box.within("SharedFolder").forEach(each -> machine.leaveOut(each.attribute("name").orElse("SharedFolder"), "a folder of its old host"));
-        box.within("ExtraDataItem").flatMap(item -> item.attribute("name").stream()).filter(name -> name.startsWith("VBoxInternal"))
+        box.within("SharedFolder")
+                .forEach(each ->
+                        machine.leaveOut(each.attribute("name").orElse("SharedFolder"), "a folder of its old host"));
+        box.within("ExtraDataItem")
+                .flatMap(item -> item.attribute("name").stream())
+                .filter(name -> name.startsWith("VBoxInternal"))
                 .forEach(name -> machine.leaveOut(name, "a setting that has no counterpart here"));
     }
 
     /** Snapshots have settings of their own, and versions differ in where the others stand. */
     private static Optional<String> setting(Xml box, String element, String attribute) {
-        return box.children().filter(child -> !child.name().equals("Snapshot"))
+        return box.children()
+                .filter(child -> !child.name().equals("Snapshot"))
                 .flatMap(child -> child.name().equals(element) ? Stream.of(child) : child.within(element))
                 .flatMap(found -> found.attribute(attribute).stream())
                 .findFirst();
@@ -78,7 +94,8 @@ record OvfExtensions(Xml system, Values values, ForeignMachine machine) {
     void addCard(int index, ForeignMachine.Card card, boolean pluggedIn) {
         List<Xml> adapters = system.first("Machine", "Hardware", "Network").stream()
                 .flatMap(network -> network.all("Adapter").stream())
-                .filter(adapter -> values.flag("Adapter enabled", adapter.attribute("enabled").orElse("false")))
+                .filter(adapter -> values.flag(
+                        "Adapter enabled", adapter.attribute("enabled").orElse("false")))
                 .toList();
         if (index >= adapters.size()) {
             machine.addCard(card, pluggedIn);
@@ -86,12 +103,22 @@ record OvfExtensions(Xml system, Values values, ForeignMachine machine) {
         }
         Xml adapter = adapters.get(index);
         // The item names only the kind of network, which several may share.
-        String network = adapter.children().flatMap(mode -> mode.attribute("name").stream()).findFirst()
-                .filter(_ -> adapters.size() > 1).map(name -> card.network() + "/" + name).orElse(card.network());
+        String network = adapter.children()
+                .flatMap(mode -> mode.attribute("name").stream())
+                .findFirst()
+                .filter(_ -> adapters.size() > 1)
+                .map(name -> card.network() + "/" + name)
+                .orElse(card.network());
         machine.addCard(
-                new ForeignMachine.Card(card.label(), adapter.attribute("MACAddress").orElse(card.mac()), network,
-                        adapter.has("type", "virtio") ? "virtio" : card.model(), null),
-                pluggedIn && values.flag("Adapter cable", adapter.attribute("cable").orElse("true")));
+                new ForeignMachine.Card(
+                        card.label(),
+                        adapter.attribute("MACAddress").orElse(card.mac()),
+                        network,
+                        adapter.has("type", "virtio") ? "virtio" : card.model(),
+                        null),
+                pluggedIn
+                        && values.flag(
+                                "Adapter cable", adapter.attribute("cable").orElse("true")));
         if (adapter.first("NAT", "Forwarding").isPresent()) {
             machine.leaveOut(card.label(), "the ports that VirtualBox forwarded. Name them with --forward");
         }

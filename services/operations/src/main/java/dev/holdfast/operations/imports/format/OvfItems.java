@@ -13,7 +13,8 @@ record OvfItems(Xml envelope, Xml system, ForeignMachine machine) {
     List<Xml> chosen() {
         List<Xml> sections = system.all("VirtualHardwareSection");
         if (sections.isEmpty() || sections.getFirst().children().count() > MOST_ITEMS) {
-            machine.refuse("it must have a VirtualHardwareSection of at most " + MOST_ITEMS + " items. Export the machine again");
+            machine.refuse("it must have a VirtualHardwareSection of at most " + MOST_ITEMS
+                    + " items. Export the machine again");
             return List.of();
         }
         if (sections.size() > 1) {
@@ -21,10 +22,15 @@ record OvfItems(Xml envelope, Xml system, ForeignMachine machine) {
         }
         String configuration = defaultConfiguration();
         List<Xml> chosen = new ArrayList<>();
-        sections.getFirst().children()
+        sections.getFirst()
+                .children()
                 .filter(item -> item.name().endsWith("Item") && !item.has("bound", "min") && !item.has("bound", "max"))
-                .filter(item -> item.attribute("configuration").map(ids -> List.of(ids.split("\\s+")).contains(configuration)).orElse(true))
-                .forEach(item -> chosen.stream().filter(earlier -> isRefined(earlier, item)).findFirst()
+                .filter(item -> item.attribute("configuration")
+                        .map(ids -> List.of(ids.split("\\s+")).contains(configuration))
+                        .orElse(true))
+                .forEach(item -> chosen.stream()
+                        .filter(earlier -> isRefined(earlier, item))
+                        .findFirst()
                         .ifPresentOrElse(earlier -> earlier.prepend(item), () -> chosen.add(item)));
         return chosen;
     }

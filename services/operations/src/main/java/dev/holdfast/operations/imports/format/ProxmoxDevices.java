@@ -19,13 +19,21 @@ record ProxmoxDevices(ProxmoxSettings settings, Values values, DiskFiles files, 
     static final String DISK = "(scsi|virtio|sata|ide)";
 
     /** How Proxmox reaches a disk; the machine does not see it. */
-    private static final List<String> HOST_SIDE = List.of("size", "iothread", "aio", "cache", "discard", "detect_zeroes");
+    private static final List<String> HOST_SIDE =
+            List.of("size", "iothread", "aio", "cache", "discard", "detect_zeroes");
 
     private static final String MODEL = "virtio|e1000e?|e1000-\\w+|i8255\\w+|ne2k_\\w+|pcnet|rtl8139|vmxnet3";
 
     void read() {
-        String controller = values.word("scsihw", settings.take("scsihw").orElse("lsi"),
-                "lsi", "lsi53c810", "virtio-scsi-pci", "virtio-scsi-single", "megasas", "pvscsi");
+        String controller = values.word(
+                "scsihw",
+                settings.take("scsihw").orElse("lsi"),
+                "lsi",
+                "lsi53c810",
+                "virtio-scsi-pci",
+                "virtio-scsi-single",
+                "megasas",
+                "pvscsi");
         bootOrder().forEach(label -> disk(label, controller.startsWith("virtio")));
         settings.numbered("net").forEach(this::card);
         settings.numbered("tpmstate").forEach(this::tpm);
@@ -47,7 +55,9 @@ record ProxmoxDevices(ProxmoxSettings settings, Values values, DiskFiles files, 
         }
         leaveOutRest(machine, "boot", boot);
         List<String> disks = settings.numbered(DISK);
-        return Stream.concat(named.stream().filter(disks::contains), disks.stream()).distinct().toList();
+        return Stream.concat(named.stream().filter(disks::contains), disks.stream())
+                .distinct()
+                .toList();
     }
 
     private void disk(String label, boolean virtioScsi) {
@@ -68,12 +78,15 @@ record ProxmoxDevices(ProxmoxSettings settings, Values values, DiskFiles files, 
             case "scsi" -> virtioScsi ? Bus.SCSI : null;
             default -> null;
         };
-        String serial = take(options, "serial").map(text -> unescaped(label, text)).orElse(null);
+        String serial =
+                take(options, "serial").map(text -> unescaped(label, text)).orElse(null);
         String wwn = options.remove("wwn");
-        image(label, volume, options).ifPresentOrElse(
-                image -> machine.disks.add(new ForeignMachine.Disk(label, image, bus, serial, wwn)),
-                () -> machine.refuse("%s: %s is a Proxmox volume. Run this on a Proxmox node, or give its path with --disk %s=FILE"
-                        .formatted(label, volume, label)));
+        image(label, volume, options)
+                .ifPresentOrElse(
+                        image -> machine.disks.add(new ForeignMachine.Disk(label, image, bus, serial, wwn)),
+                        () -> machine.refuse(
+                                "%s: %s is a Proxmox volume. Run this on a Proxmox node, or give its path with --disk %s=FILE"
+                                        .formatted(label, volume, label)));
         HOST_SIDE.forEach(options::remove);
         leaveOutRest(machine, label, options);
     }
@@ -100,14 +113,19 @@ record ProxmoxDevices(ProxmoxSettings settings, Values values, DiskFiles files, 
 
     private void card(String label) {
         Map<String, String> options = settings.takeOptions(label, "model");
-        Optional<String> keyed = options.keySet().stream().filter(name -> name.matches(MODEL)).findFirst();
+        Optional<String> keyed =
+                options.keySet().stream().filter(name -> name.matches(MODEL)).findFirst();
         String mac = options.remove(keyed.orElse("macaddr"));
         String model = keyed.or(() -> take(options, "model")).orElse(null);
-        Integer vlan = take(options, "tag").map(text -> values.vlan(label + ": tag", text)).orElse(null);
+        Integer vlan = take(options, "tag")
+                .map(text -> values.vlan(label + ": tag", text))
+                .orElse(null);
         machine.addCard(
                 new ForeignMachine.Card(label, mac, options.remove("bridge"), model, vlan),
                 !values.flag(label + ": link_down", take(options, "link_down").orElse("0")));
-        take(options, "trunks").ifPresent(ids -> machine.leaveOut(label, "the VLAN trunks " + ids + ". Give it one card for each VLAN"));
+        take(options, "trunks")
+                .ifPresent(
+                        ids -> machine.leaveOut(label, "the VLAN trunks " + ids + ". Give it one card for each VLAN"));
         if (values.flag(label + ": firewall", take(options, "firewall").orElse("0"))) {
             machine.leaveOut(label, "Proxmox's firewall. Nothing filters this card here");
         }
@@ -117,19 +135,23 @@ record ProxmoxDevices(ProxmoxSettings settings, Values values, DiskFiles files, 
     private void tpm(String label) {
         Map<String, String> options = settings.takeOptions(label, "file");
         String version = values.word(label + ": version", options.getOrDefault("version", "v1.2"), "v1.2", "v2.0");
-        machine.tpm = version.equals("v2.0") ? state(label, options) : new ForeignMachine.State(label + " (version 1.2)", null, "");
+        machine.tpm = version.equals("v2.0")
+                ? state(label, options)
+                : new ForeignMachine.State(label + " (version 1.2)", null, "");
     }
 
     private void uefiVariables(String label) {
         Map<String, String> options = settings.takeOptions(label, "file");
         boolean hasKeys = values.flag(label + ": pre-enrolled-keys", options.getOrDefault("pre-enrolled-keys", "0"));
         // Proxmox ignores the keys for its older, smaller firmware.
-        boolean isLarge = values.word(label + ": efitype", options.getOrDefault("efitype", "2m"), "2m", "4m").equals("4m");
+        boolean isLarge = values.word(label + ": efitype", options.getOrDefault("efitype", "2m"), "2m", "4m")
+                .equals("4m");
         machine.secureBoot = hasKeys && isLarge;
         machine.uefiVariables = state(label, options);
     }
 
     private ForeignMachine.State state(String label, Map<String, String> options) {
-        return new ForeignMachine.State(label, image(label, volume(options), options).orElse(null), "--disk " + label + "=FILE");
+        return new ForeignMachine.State(
+                label, image(label, volume(options), options).orElse(null), "--disk " + label + "=FILE");
     }
 }

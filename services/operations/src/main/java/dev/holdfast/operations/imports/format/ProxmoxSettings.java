@@ -36,12 +36,14 @@ final class ProxmoxSettings {
     private void add(String place, String line) {
         Matcher setting = LINE.matcher(line);
         if (!setting.matches()) {
-            throw Failure.badInput("%s: '%.80s' is not a Proxmox setting. Write 'name: value', or delete the line".formatted(place, line));
+            throw Failure.badInput("%s: '%.80s' is not a Proxmox setting. Write 'name: value', or delete the line"
+                    .formatted(place, line));
         }
         String name = setting.group(1).toLowerCase(Locale.ROOT);
         String before = unread.put(name, setting.group(2));
         if (before != null && !before.equals(setting.group(2))) {
-            throw Failure.badInput("%s: %s is set twice, with different values. Delete one line".formatted(place, name));
+            throw Failure.badInput(
+                    "%s: %s is set twice, with different values. Delete one line".formatted(place, name));
         }
     }
 
@@ -60,7 +62,8 @@ final class ProxmoxSettings {
             String[] sides = part.split("=", 2);
             String option = sides.length == 2 ? sides[0].strip().toLowerCase(Locale.ROOT) : implied;
             if (!part.isBlank() && options.put(option, sides[sides.length - 1].strip()) != null) {
-                throw Failure.badInput("%s: '%s' sets %s a second time. Write each part once, as name=value".formatted(name, part, option));
+                throw Failure.badInput("%s: '%s' sets %s a second time. Write each part once, as name=value"
+                        .formatted(name, part, option));
             }
         }
         return options;

@@ -18,7 +18,9 @@ record Values(String source) {
 
     /** Without what pasting brings: no-break spaces, full-width letters and invisible characters. */
     static String plain(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("\\p{Cf}", "").strip();
+        return Normalizer.normalize(text, Normalizer.Form.NFKC)
+                .replaceAll("\\p{Cf}", "")
+                .strip();
     }
 
     long number(String field, String text) {

@@ -1,0 +1,206 @@
+package dev.holdfast.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.local.DiskUsage;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.NodeProcess;
+import dev.holdfast.storage.staging.StagedVolume;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.assertj.core.api.ThrowableAssert;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Measures a machine with a sparse disk of 200 GiB on directories, replicated to one node. {@code -Dholdfast.gib=N} says how much
+ * data it holds; this host needs four times that in free room.
+ */
+@Tag("bench")
+class LargeDiskIT {
+
+    private static final long DATA = Long.getLong("holdfast.gib", 20) << 30;
+    private static final long SIZE = 200L << 30;
+    private static final int MIB = 1 << 20;
+    private static final Duration WITHIN = Duration.ofMinutes(30);
+    private static final String GUEST = "large";
+
+    private final SplittableRandom random = new SplittableRandom(33);
+    private TestCluster cluster;
+
+    @Test
+    void timeFollowsWhatWasWritten() throws Exception {
+        String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image"))
+                .lines()
+                .toList()
+                .getLast();
+        try (TestCluster own = TestCluster.ofItsOwn("beside", Blueprint.of(3, "default"), _ -> {})) {
+            cluster = own;
+            stage(Path.of(image));
+            cluster.holdfast(
+                    0,
+                    "guest",
+                    "add",
+                    Files.writeString(cluster.folder().resolve("large.yaml"), """
+                    name: large
+                    machine: {memory: 192MiB, accelerator: emulated, agent: true,
+                      disks: [{file: system.raw}], network: [{forward: {8080: 80}}]}
+                    port: 8080
+                    probe: {kind: http, path: /}
+                    replication: {interval: 1h, targets: [a, b]}
+                    nodes: {preferred: [a]}
+                    """)
+                            .toString());
+            measure(
+                    "first snapshot",
+                    () -> cluster.await(
+                            "a snapshot", WITHIN, () -> Files.exists(volume("a").resolve("snapshots"))));
+            measure("first transfer", () -> awaitReplica("b", 0));
+            measure(
+                    "standby image",
+                    () -> cluster.await(
+                            "the standby",
+                            WITHIN,
+                            () -> DiskUsage.of(volume("b"), 0).get(volume("b")) >= 2 * DATA));
+            for (int round = 1; round <= 3; round++) {
+                write(round);
+                measure("increment of 50 MiB", () -> cluster.holdfast(0, "replicate", "now", GUEST));
+            }
+            write(4);
+            long stopped = epoch();
+            measure("orderly restart, until replicated", () -> {
+                cluster.holdfast(0, "guest", "stop", GUEST);
+                cluster.holdfast(0, "guest", "start", GUEST);
+                awaitReplica("b", stopped);
+            });
+            awaitAnswering(stopped);
+            write(5);
+            long moved = epoch();
+            measure("switchover, until replicated back", () -> {
+                cluster.holdfast(0, "guest", "switchover", GUEST, "--to", "b");
+                awaitReplica("a", moved);
+            });
+            long lost = epoch();
+            measure("failover, until it answers", () -> {
+                cluster.kill("b");
+                awaitAnswering(lost);
+            });
+            Command.run(
+                    0,
+                    cluster.folder(),
+                    List.of("qemu-img", "compare", "-U", "--image-opts", behindSystem("a"), behindSystem("b")));
+            assertThat(cluster.events(NodeEvent.NodeFenced.class)).hasSize(1);
+        }
+    }
+
+    private String behindSystem(String node) {
+        return "driver=raw,offset=%d,file.filename=%s"
+                .formatted(1 << 30, volume(node).resolve("live/system.raw"));
+    }
+
+    private void stage(Path image) throws Exception {
+        StagedVolume staged = StagedVolume.of(volume("a").getParent(), Optional.empty(), GUEST);
+        Path disk = Files.copy(image, staged.open().resolve("system.raw"));
+        byte[] piece = new byte[MIB];
+        try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rwd")) {
+            file.setLength(SIZE);
+            file.seek(1 << 30);
+            for (long done = 0; done < DATA; done += MIB) {
+                random.nextBytes(piece);
+                file.write(piece);
+            }
+        }
+        Path copy = cluster.folder().resolve("converted.raw");
+        measure(
+                "qemu-img convert",
+                () -> Command.run(
+                        0,
+                        cluster.folder(),
+                        List.of(
+                                "qemu-img",
+                                "convert",
+                                "-t",
+                                "none",
+                                "-f",
+                                "raw",
+                                "-O",
+                                "raw",
+                                disk.toString(),
+                                copy.toString())));
+        Files.delete(copy);
+        staged.complete();
+    }
+
+    /** 50 times 1 MiB, anywhere in the data, through QEMU's block layer. */
+    private void write(int pattern) throws IOException {
+        try (MonitorDialog qemu = new MonitorDialog(
+                MachineSockets.of(cluster.processes().folder().node("a").run(), GUEST)
+                        .people(),
+                WITHIN)) {
+            for (int i = 0; i < 50; i++) {
+                String line =
+                        "qemu-io disk0 \"write -P %d %dM 1M\"".formatted(pattern, 1024 + random.nextLong(DATA / MIB));
+                qemu.ask("human-monitor-command", "{\"command-line\":" + MonitorDialog.quoted(line) + "}");
+            }
+        }
+    }
+
+    private void measure(String what, ThrowableAssert.ThrowingCallable work) throws IOException {
+        long begun = System.nanoTime();
+        assertThatCode(work).as(what).doesNotThrowAnyException();
+        double seconds = (System.nanoTime() - begun) / 1e9;
+        long kib = 0;
+        for (NodeProcess process : cluster.processes().node("a").processes()) {
+            kib = Math.max(
+                    kib,
+                    Long.parseLong(Files.readString(Path.of("/proc/" + process.pid() + "/statm"))
+                                    .split(" ")[1])
+                            * 4);
+        }
+        System.out.printf(
+                "| %d GiB | %s | %.1f s | largest process of a: %d MiB |%n", DATA >> 30, what, seconds, kib >> 10);
+    }
+
+    private Path volume(String node) {
+        return cluster.processes().folder().node(node).volumes().resolve(GUEST);
+    }
+
+    private Optional<GuestState> guest() {
+        return cluster.state().map(state -> state.guests().get(GUEST));
+    }
+
+    private long epoch() {
+        return guest().orElseThrow().lastWriter().epoch();
+    }
+
+    private void awaitReplica(String node, long afterEpoch) {
+        cluster.await(
+                "a replica on " + node,
+                WITHIN,
+                () -> guest().map(known -> known.replicas().get(node))
+                        .filter(copy -> copy.epoch() > afterEpoch)
+                        .isPresent());
+    }
+
+    private void awaitAnswering(long afterEpoch) {
+        cluster.await(
+                "it answers",
+                WITHIN,
+                () -> guest().filter(known -> known.phase() instanceof GuestPhase.Running running
+                                && running.answering()
+                                && running.runner().epoch() > afterEpoch)
+                        .isPresent());
+    }
+}

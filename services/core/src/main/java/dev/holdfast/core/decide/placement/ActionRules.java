@@ -1,0 +1,96 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.decide.StoredText;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.GuestAction;
+import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** What people have a node do to a running guest. Such a command is answered when that node has reported. */
+public final class ActionRules {
+
+    private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+    private ActionRules() {}
+
+    /** Gives the order, or returns the refusal. */
+    public static Optional<Answer> order(Turn turn, OperatorCommand command, OperatorCommand.RequestAction request) {
+        GuestState guest = turn.state().guests().get(request.guest());
+        String refusal = guest == null
+                ? "no guest '" + StoredText.of(request.guest()) + "'"
+                : refusal(turn.state(), guest, request);
+        if (refusal != null || !ID.matcher(command.id()).matches()) {
+            return Optional.of(Answer.no(refusal == null ? "the command's id must be a UUID" : refusal));
+        }
+        Runner runner = runner(turn.state(), guest, request.action());
+        turn.decide(
+                Rule.OPERATOR,
+                new GuestEvent.PerformAction(
+                        guest.name(),
+                        runner.epoch(),
+                        runner.node(),
+                        runner.incarnation(),
+                        command.id(),
+                        StoredText.of(command.who()),
+                        request.action(),
+                        request.action().hasViewer() ? request.viewer() : null,
+                        request.action() == GuestAction.DRIVES
+                                ? guest.spec().machine().disks()
+                                : List.of()));
+        return Optional.empty();
+    }
+
+    private static String refusal(ClusterState state, GuestState guest, OperatorCommand.RequestAction request) {
+        if (guest.spec().machine() == null && request.action() != GuestAction.LOG) {
+            return guest.name() + " is not a virtual machine";
+        }
+        if (request.action().hasViewer()
+                && (request.viewer() == null || !KEY.matcher(request.viewer()).matches())) {
+            return "viewer must be the SHA-256 of a public key, in hexadecimal";
+        }
+        Runner runner = runner(state, guest, request.action());
+        if (runner == null) {
+            return guest.name() + " is not running";
+        }
+        return state.node(runner.node()).isLive()
+                ? null
+                : guest.name() + " is on " + runner.node() + ", which is "
+                        + state.node(runner.node()).liveness().word();
+    }
+
+    /** The log of a guest that does not run is where it was started last. */
+    private static Runner runner(ClusterState state, GuestState guest, GuestAction action) {
+        if (!guest.runners().isEmpty()) {
+            return guest.runners().getLast();
+        }
+        if (action != GuestAction.LOG || guest.discharged().isEmpty()) {
+            return null;
+        }
+        Runner last = guest.discharged().getLast().runner();
+        return new Runner(last.node(), state.node(last.node()).incarnation(), last.epoch());
+    }
+
+    static void answer(Turn turn, GuestState guest, GuestReport.ActionPerformed report) {
+        Runner asked = runner(turn.state(), guest, GuestAction.LOG);
+        if (asked != null
+                && asked.node().equals(report.node())
+                && ID.matcher(report.command()).matches()
+                && !turn.state().answered().contains(report.command())) {
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    new ClusterEvent.CommandAnswered(
+                            report.command(), guest.name(), report.done(), StoredText.of(report.detail())));
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.holdfast.operations.imports;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.process.SearchPath;
+import dev.holdfast.qemu.command.MachineProgram;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.output.Reason;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The disc from which cloud-init sets up a cloud image (its data source NoCloud).
+ *
+ * @param keys public ssh keys of the image's default user
+ * @param address with its prefix length; null for DHCP
+ * @param gateway null for none
+ * @param nameServer null for the gateway
+ */
+public record CloudInit(String guest, List<String> keys, String address, String gateway, String nameServer)
+        implements Part {
+
+    private static final String PROGRAM = "genisoimage";
+    private static final Pattern KEY = Pattern.compile("(ssh-|ecdsa-|sk-)\\S+\\s+AAAA[A-Za-z0-9+/=]+(\\s.*)?");
+    private static final String IPV4 = "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
+
+    public CloudInit {
+        keys = List.copyOf(keys);
+        if (address != null && !address.matches(IPV4 + "/([12]?\\d|3[0-2])")) {
+            throw Failure.badInput("--address " + address
+                    + " must be an IPv4 address with its prefix length, for example 10.0.0.7/24");
+        }
+        for (String other :
+                Stream.of(gateway, nameServer).filter(Objects::nonNull).toList()) {
+            if (address == null || !other.matches(IPV4)) {
+                throw Failure.badInput(
+                        "'" + other + "': --gateway and --dns take an IPv4 address, and need --address and --bridge");
+            }
+        }
+        if (!SearchPath.here().has(PROGRAM)) {
+            throw Failure.failed("genisoimage is not installed. Run: apt-get install genisoimage");
+        }
+    }
+
+    /** No line of the file is quoted: it may be a private key. */
+    public static List<String> keysIn(Path file) {
+        List<String> keys = TextFile.read(file)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
+        if (keys.isEmpty() || !keys.stream().allMatch(KEY.asMatchPredicate())) {
+            throw Failure.badInput(
+                    "--ssh-key " + file + " must hold public keys, one a line, as ~/.ssh/id_ed25519.pub does");
+        }
+        return keys;
+    }
+
+    @Override
+    public String target() {
+        return "cloud-init.iso";
+    }
+
+    @Override
+    public String identity() {
+        return UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    @Override
+    public long bytes() {
+        return 1 << 20;
+    }
+
+    /** Its files are YAML, of which JSON is a form. */
+    @Override
+    public void bring(Path to, LongConsumer done) {
+        Path folder = to.resolveSibling("cloud-init");
+        ObjectMapper json = new ObjectMapper();
+        try {
+            Files.createDirectories(folder);
+            json.writeValue(
+                    folder.resolve("meta-data").toFile(), Map.of("instance-id", identity(), "local-hostname", guest));
+            Files.writeString(
+                    folder.resolve("user-data"),
+                    "#cloud-config\n" + json.writeValueAsString(Map.of("ssh_authorized_keys", keys)));
+            if (address != null) {
+                json.writeValue(
+                        folder.resolve("network-config").toFile(), Map.of("version", 1, "config", List.of(card())));
+            }
+            Tool.Result made = Tool.run(List.of(
+                    PROGRAM,
+                    "-quiet",
+                    "-volid",
+                    "cidata",
+                    "-joliet",
+                    "-rock",
+                    "-output",
+                    to.toString(),
+                    folder.toString()));
+            if (made.status() != 0) {
+                throw new IOException(made.said());
+            }
+            done.accept(bytes());
+        } catch (IOException failed) {
+            throw Failure.failed("cannot make the disc for cloud-init: " + Reason.of(failed), failed);
+        } finally {
+            FileTree.discard(folder);
+        }
+    }
+
+    private Map<String, Object> card() {
+        Map<String, Object> subnet = new HashMap<>(Map.of("type", "static", "address", address));
+        Optional.ofNullable(gateway).ifPresent(via -> subnet.put("gateway", via));
+        Optional.ofNullable(nameServer == null ? gateway : nameServer)
+                .ifPresent(server -> subnet.put("dns_nameservers", List.of(server)));
+        return Map.of(
+                "type",
+                "physical",
+                "name",
+                "eth0",
+                "mac_address",
+                MachineProgram.defaultMac(guest, 0),
+                "subnets",
+                List.of(subnet));
+    }
+}

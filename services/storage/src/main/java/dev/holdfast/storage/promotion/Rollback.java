@@ -1,0 +1,31 @@
+package dev.holdfast.storage.promotion;
+
+import dev.holdfast.storage.volume.LiveOrigin;
+import dev.holdfast.storage.volume.VolumeDriver;
+import java.io.IOException;
+
+/** Makes a guest's live volume from an older snapshot, and keeps what it replaces as a branch. It can run again after a cut. */
+public record Rollback(VolumeDriver driver, String guest) {
+
+    private static final String BRANCH = "before-rollback";
+
+    /**
+     * The guest must not run.
+     *
+     * @param origin the start that carries the order, and the snapshot
+     * @param orderedAt the cluster's greatest epoch when it was ordered
+     */
+    public void to(LiveOrigin origin, long orderedAt) throws IOException {
+        if (driver.origin(guest)
+                .filter(made -> made.epoch() > orderedAt && made.snapshot().equals(origin.snapshot()))
+                .isPresent()) {
+            return;
+        }
+        // Before live is touched: if the snapshot or the room is missing, nothing has changed.
+        driver.prepare(guest, origin.snapshot());
+        if (driver.hasLive(guest)) {
+            driver.setAside(guest, BRANCH, driver.divergence(guest, ""));
+        }
+        driver.promote(guest, origin);
+    }
+}
