@@ -196,7 +196,58 @@
     </profile>
     <profile>
       <id>release</id>
-      <properties><groups>release</groups><excludedGroups>bench</excludedGroups><test.forks>1</test.forks></properties>
+      <properties>
+        <groups>release</groups><excludedGroups>bench</excludedGroups><test.forks>1</test.forks>
+        <trixie.path>/usr/local/lib/holdfast-trixie/wrappers:${env.PATH}</trixie.path>
+      </properties>
+      <build>
+        <!-- The long tests of machines and backups, with the QEMU and restic of Debian 13. -->
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trixie</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration><executable>infra/ci/trixie</executable><commandlineArgs>restic version</commandlineArgs></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trixie</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>long</groups>
+                  <includes><include>*Machine*Test, dev/holdfast/backup/**/*Test</include></includes>
+                  <reportNameSuffix>trixie</reportNameSuffix>
+                  <environmentVariables><PATH>${trixie.path}</PATH></environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trixie</id>
+                <goals><goal>integration-test</goal><goal>verify</goal></goals>
+                <configuration>
+                  <groups>long</groups>
+                  <includes><include>VirtualMachineIT, ImportedMachineIT</include></includes>
+                  <reportNameSuffix>trixie</reportNameSuffix>
+                  <environmentVariables><PATH>${trixie.path}</PATH></environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>bench</id>

@@ -8,6 +8,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
+import dev.holdfast.storage.volume.StoppedMachine;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,14 +65,14 @@ final class LastIncrement {
      * @param mayRun whether a process of the guest may be there; asked again once the snapshot is taken, for one that was
      *     started meanwhile has written to what was read
      */
-    void carryOut(ReplicateFinal order, StartGuest heard, BooleanSupplier mayRun) throws InterruptedException {
+    void carryOut(ReplicateFinal order, StartGuest heard, boolean machine, BooleanSupplier mayRun) throws InterruptedException {
         String refusal = refusal(order, heard, mayRun.getAsBoolean());
         if (refusal != null) {
             notTaken(order, refusal);
             return;
         }
         try {
-            switch (take(order)) {
+            switch (take(order, machine)) {
                 case SnapshotOutcome.Dropped dropped -> notTaken(order, dropped.detail());
                 case SnapshotOutcome.Taken taken when mayRun.getAsBoolean() ->
                     notTaken(order, "it was started meanwhile");
@@ -95,10 +96,11 @@ final class LastIncrement {
         return spec.stopGrace().dividedBy(4);
     }
 
-    private SnapshotOutcome take(ReplicateFinal order) throws IOException {
+    private SnapshotOutcome take(ReplicateFinal order, boolean machine) throws IOException {
         long sequence = driver.nextSequence(order.storageName(), order.epoch());
         return driver.snapshot(new SnapshotRequest(
-                order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, Pause.NOT_RUNNING, ANY_TIME));
+                order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, Pause.NOT_RUNNING, ANY_TIME,
+                machine && !driver.isAtomic() ? new StoppedMachine() : null));
     }
 
     private void send(ReplicateFinal order, Snapshot last) throws InterruptedException {

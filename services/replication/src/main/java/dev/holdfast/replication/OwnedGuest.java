@@ -219,8 +219,12 @@ final class OwnedGuest implements AutoCloseable {
                         problem(taken.leftOut(), hookFailure));
                 retention.run();
             }
-            case SnapshotOutcome.Dropped drop ->
+            case SnapshotOutcome.Dropped drop -> {
                 dropped(paused ? drop.pause() : Duration.ZERO, drop.detail(), command);
+                if (drop.reason() == SnapshotOutcome.Reason.NO_SPACE) {
+                    retention.run();
+                }
+            }
         }
     }
 

@@ -228,13 +228,16 @@ public final class ReplicationService implements AutoCloseable {
                         kept.hello().guest(), kept.hello().epoch(), kept.hello().source(), kept.aside().name());
                 branches.tell(kept.hello().volume(), kept.aside());
             }
-            case ReceiveEvent.Answered answered -> policy(answered.guest())
-                    .ifPresent(policy -> retain(answered.guest(), answered.volume(), policy.keepTargets()));
+            case ReceiveEvent.Answered answered -> retainReplicas(answered.guest(), answered.volume());
             case ReceiveEvent.Refused refused ->
                 LOG.info("refused to receive from {}: {}", refused.from(), refused.refusal().detail());
-            case ReceiveEvent.Failed failed ->
+            case ReceiveEvent.Failed failed -> {
                 LOG.info("receive of {} from {} failed: {}", failed.hello().guest(), failed.hello().source(),
                         failed.detail());
+                if (failed.cause() == ReceiveEvent.Cause.NO_SPACE) {
+                    retainReplicas(failed.hello().guest(), failed.hello().volume());
+                }
+            }
             case ReceiveEvent.Progress progress -> { }
         }
     }
@@ -265,6 +268,10 @@ public final class ReplicationService implements AutoCloseable {
 
     private Optional<ReplicationPolicy> specified(String guest) {
         return known.apply(guest).map(state -> state.spec().replication());
+    }
+
+    private void retainReplicas(String guest, String volume) {
+        policy(guest).ifPresent(policy -> retain(guest, volume, policy.keepTargets()));
     }
 
     private void retain(String guest, String volume, int keep) {
@@ -424,7 +431,8 @@ public final class ReplicationService implements AutoCloseable {
             if (guest != null && guest.epoch() == order.epoch()) {
                 guest.endSchedule(UNDER_WAY);
             }
-            lastIncrement.carryOut(order, started.get(order.storageName()), () -> mayRun(order));
+            boolean machine = known.apply(order.guest()).filter(state -> state.spec().machine() != null).isPresent();
+            lastIncrement.carryOut(order, started.get(order.storageName()), machine, () -> mayRun(order));
             policy(order.guest()).ifPresent(policy -> retain(order.guest(), order.storageName(), policy.keep()));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

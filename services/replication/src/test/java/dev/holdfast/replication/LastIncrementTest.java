@@ -138,7 +138,7 @@ class LastIncrementTest {
 
     private void carryOut(long epoch, StartGuest heard) throws InterruptedException {
         increment.carryOut(
-                new ReplicateFinal(Store.GUEST, epoch, "a", NOW, "b", new Incarnation(1, 1)), heard, runs::poll);
+                new ReplicateFinal(Store.GUEST, epoch, "a", NOW, "b", new Incarnation(1, 1)), heard, false, runs::poll);
     }
 
     private static StartGuest start(long epoch) {

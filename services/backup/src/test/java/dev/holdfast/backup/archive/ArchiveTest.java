@@ -6,17 +6,22 @@ import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.TestTarget;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure.Kind;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.volume.Increment;
+import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
 import dev.holdfast.storage.volume.ReceiveOutcome;
+import dev.holdfast.storage.volume.SnapshotRequest;
+import dev.holdfast.storage.volume.StoppedMachine;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -182,5 +187,37 @@ class ArchiveTest extends ArchiveFixture {
         assertThat(archive.list()).extracting(Archive.Listed::id).containsExactly(made.id());
         assertThat(Tags.needs(repository().snapshots().getLast()))
                 .containsExactly(repository().snapshots().getFirst().id());
+    }
+
+    @Test
+    void theDiskOfAMachineComesBackWholeAndSparse() throws Exception {
+        Files.write(live.resolve("system.raw"), random(1, 700_000));
+        shell(live, "truncate -s 256M system.raw; echo end >> system.raw; echo keys > nvram");
+        driver.snapshot(new SnapshotRequest(
+                GUEST,
+                1,
+                1,
+                "a",
+                new Incarnation(1, 1),
+                () -> Duration.ZERO,
+                Pause.NOT_RUNNING,
+                Duration.ofHours(1),
+                new StoppedMachine()));
+        try (ReadableSnapshot source =
+                driver.read(GUEST, driver.newest(GUEST).orElseThrow().id())) {
+            assertThat(source.images()).hasSize(1);
+            archive.make(source, TestBackups.job(SPEC, GONE), Progress.NONE);
+        }
+
+        Path restored = restore(null);
+
+        assertThat(shell(restored, "cksum *")).isEqualTo(shell(live, "cksum *"));
+        assertThat(Long.parseLong(shell(restored, "du -m system.raw | cut -f1").strip()))
+                .isLessThan(20);
+        assertThat(entries(archive.open(null), "", true))
+                .extracting(Archive.Entry::path)
+                .containsExactlyInAnyOrder("system.raw", "nvram");
+        assertThat(Files.mismatch(get(archive.open(null), "system.raw"), live.resolve("system.raw")))
+                .isEqualTo(-1);
     }
 }

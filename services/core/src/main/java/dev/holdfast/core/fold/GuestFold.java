@@ -329,7 +329,9 @@ final class GuestFold {
             edit.phase = new GuestPhase.Idle();
         }
         boolean wanted = edit.requested == RequestedState.STARTED && !edit.removing;
-        if (wanted && edit.outage == null) {
+        // As a stop and a start by hand, a rollback is no outage, whose receipt would say that nothing was lost.
+        boolean rollsBack = edit.replacement != null && edit.replacement.snapshot() != null && event.reportedAt() != null;
+        if (wanted && edit.outage == null && !rollsBack) {
             edit.outage = Outage.beginning(LogTimer.startingAfter(state.logOffset()));
         }
     }

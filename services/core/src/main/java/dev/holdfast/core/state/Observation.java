@@ -191,7 +191,7 @@ public final class Observation {
             return state;
         }
         Snapshot known = guest.replicas().get(report.node());
-        if (known != null && !report.snapshot().isAtLeast(known)) {
+        if (known != null ? !report.snapshot().isAtLeast(known) : isOldNamed(guest, report.snapshot())) {
             return state;
         }
         GuestEdit edit = guest.edit();
@@ -201,6 +201,14 @@ public final class Observation {
             edit.replication = guest.replication().after(report, owner.sentAt());
         }
         return state.withGuest(edit.done());
+    }
+
+    /** A new target gets those first. They may be months old, so no failover may take them for its replica. */
+    private static boolean isOldNamed(GuestState guest, Snapshot snapshot) {
+        Snapshot newest = guest.replication().taken();
+        return newest != null
+                && !snapshot.isAtLeast(newest)
+                && guest.snapshots().stream().anyMatch(named -> snapshot.equals(named.snapshot()));
     }
 
     /** What the owner of the present run reported of its snapshots and transfers. What an earlier one says is over. */

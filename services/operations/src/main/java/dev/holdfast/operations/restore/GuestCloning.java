@@ -55,10 +55,10 @@ public record GuestCloning(OperationContext context, TargetNode node, ProgressLi
             return answer;
         }
         copy.notes().forEach(progress);
-        return answer.withText("""
-                %1$s is added from snapshot %2$s. It is stopped on %3$s, and is not backed up.
-                Start it with: ./holdfast guest start %1$s
-                Once it ran, allow other nodes with: ./holdfast guest set %1$s nodes.allowed=""".formatted(name, snapshot, node.name()));
+        return answer.withText(
+                ("%1$s is added on %2$s, stopped and without backups. Start it with './holdfast guest start %1$s'. "
+                                + "After it has run, allow other nodes with './holdfast guest set %1$s nodes.allowed='")
+                        .formatted(name, node.name()));
     }
 
     private void stage(String volume, NamedSnapshot source, String name) {

@@ -279,9 +279,10 @@ public final class DirectoryDriver implements VolumeDriver {
 
     @Override
     public Optional<StoredSnapshot> newestCommon(String guest, Collection<String> theirs) throws IOException {
-        return volume(guest).store.all().reversed().stream()
+        Optional<StoredSnapshot> common = volume(guest).store.all().reversed().stream()
                 .filter(ours -> theirs.contains(ours.id()))
                 .findFirst();
+        return common.isPresent() && volume(guest).isSuspect(common.get().id()) ? Optional.empty() : common;
     }
 
     /** Stored trees know nothing of each other: every older or newer one will do. */
@@ -292,8 +293,9 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     @Override
-    public Increment increment(String guest, Optional<String> base, String snapshot) throws IOException {
+    public Increment increment(String guest, Optional<String> common, String snapshot) throws IOException {
         GuestVolume volume = volume(guest);
+        Optional<String> base = common.isPresent() && volume.isSuspect(common.get()) ? Optional.empty() : common;
         Optional<Stored> storedBase = Optional.empty();
         if (base.isPresent()) {
             storedBase = Optional.of(volume.use(base.get()).orElseThrow(() -> Failure.noSnapshot(base.get())));

@@ -104,4 +104,8 @@ final class GuestVolume {
         held.forEach(images::release);
         return true;
     }
+
+    boolean isSuspect(String snapshot) throws IOException {
+        return imagesOf(snapshot).stream().anyMatch(images::isSuspect);
+    }
 }

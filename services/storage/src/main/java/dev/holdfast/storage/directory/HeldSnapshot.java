@@ -47,8 +47,8 @@ final class HeldSnapshot implements ReadableSnapshot {
     @Override
     public List<ReadableSnapshot.Disk> images() throws IOException {
         return volume.imagesOf(snapshot.id()).stream()
-                .map(image ->
-                        new ReadableSnapshot.Disk(image.path(), image.size(), () -> new ImageReader(volume.images, image).stream()))
+                .map(image -> new ReadableSnapshot.Disk(
+                        image.path(), image.size(), () -> new ImageReader(volume.images, image).stream()))
                 .toList();
     }
 

@@ -127,6 +127,7 @@ final class ImageWork {
         Tracking tracking = volume.tracking(file.path());
         if (tracking == null
                 || !marks.contains(tracking.mark())
+                || volume.images.isSuspect(tracking.scan().from())
                 || tracking.scan().from().size() > file.size()) {
             // In this order: whatever was written before the mark has made the note invalid.
             String mark = machine.mark(file.path());
@@ -149,9 +150,9 @@ final class ImageWork {
         return new ImageScan(imageIn(base, file), null);
     }
 
-    private static Image imageIn(Optional<Manifest> manifest, LiveFile file) {
+    private Image imageIn(Optional<Manifest> manifest, LiveFile file) {
         return manifest.map(found -> found.image(file.path()))
-                .filter(image -> image.size() <= file.size())
+                .filter(image -> image.size() <= file.size() && !volume.images.isSuspect(image))
                 .orElse(Image.empty(file.path()));
     }
 

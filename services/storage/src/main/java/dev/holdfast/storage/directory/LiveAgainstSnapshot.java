@@ -23,6 +23,7 @@ import dev.holdfast.storage.manifest.Entry.SymbolicLink;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.manifest.WrongContent;
 import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.PauseLimit;
 import dev.holdfast.storage.volume.VolumeLayout;
@@ -40,6 +41,13 @@ import java.util.stream.Collectors;
 
 /** Says what a live volume that stands still holds beyond a snapshot. Reads all but the noted images. */
 final class LiveAgainstSnapshot {
+
+    /** Beyond this, the rest of an image that differs counts as changed: a failover may be waiting. */
+    private static final long MOST_COUNTED = 1L << 30;
+
+    private static final class Differs extends IOException {
+        private static final long serialVersionUID = 1;
+    }
 
     private final VolumeLayout layout;
     private final ImageStore images;
@@ -78,9 +86,17 @@ final class LiveAgainstSnapshot {
     private long changedBytes(Entry.Image image, LiveFile file) throws IOException {
         BitSet stale = new ChangeNotes(layout).read(image.path()).get(ImageWork.markOf(stored.manifest().snapshot()));
         long[] changed = {0};
+        long[] read = {0};
         try (ImageReader reader = new ImageReader(images, image)) {
-            new ImageScan(image, stale).read(
-                    layout.live(), file.size(), (block, bytes) -> changed[0] += reader.holds(block, bytes) ? 0 : Blocks.BLOCK);
+            new ImageScan(image, stale).read(layout.live(), file.size(), (block, bytes) -> {
+                changed[0] += reader.holds(block, bytes) ? 0 : Blocks.BLOCK;
+                read[0] += Blocks.BLOCK;
+                if (changed[0] > 0 && read[0] > MOST_COUNTED) {
+                    throw new Differs();
+                }
+            });
+        } catch (Differs | WrongContent uncounted) {
+            return changed[0] + Math.max(Blocks.BLOCK, image.dataBytes() - read[0]);
         }
         return file.size() == image.size() ? changed[0] : Math.max(1, changed[0]);
     }

@@ -76,8 +76,19 @@ final class LivePlace {
         Path working = layout.partial("clone");
         FileTree.delete(working);
         Durable.createDirectory(layout.partial());
-        standBy(snapshot);
-        String problems = Clone.make(image -> new Standby(layout, volume.images, image), stored, working);
+        String problems;
+        try {
+            standBy(snapshot);
+            problems = Clone.make(image -> new Standby(layout, volume.images, image), stored, working);
+        } catch (IOException failed) {
+            // The guest may go on with its live volume, and needs the room.
+            if (Files.isDirectory(layout.live())) {
+                volume.standby = "";
+                FileTree.delete(layout.standby());
+                FileTree.delete(working);
+            }
+            throw failed;
+        }
         volume.standby = "";
         if (problems != null) {
             LOG.warn("{} was made from {} without {}", layout.live(), snapshot, problems);

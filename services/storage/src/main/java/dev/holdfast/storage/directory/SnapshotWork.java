@@ -117,7 +117,8 @@ final class SnapshotWork {
             Steps steps) {
         this.layout = volume.layout;
         this.images = images;
-        this.deltas = manifest -> ImageDelta.of(volume.images, base, manifest);
+        this.deltas = manifest -> ImageDelta.of(
+                volume.images, base.filter(found -> found.manifest().images().stream().noneMatch(volume.images::isSuspect)), manifest);
         this.request = request;
         this.form = form;
         this.base = base.map(Reference::of).orElse(Reference.NOTHING);

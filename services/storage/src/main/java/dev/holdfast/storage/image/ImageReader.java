@@ -31,7 +31,7 @@ public final class ImageReader implements Closeable {
         int wanted = block / Image.PAGE;
         if (wanted != number) {
             close();
-            page = store.folder(image.path(), wanted).read(image.page(wanted));
+            page = store.read(image, wanted);
             number = wanted;
         }
         return page;
@@ -43,7 +43,10 @@ public final class ImageReader implements Closeable {
             return ZEROS.duplicate();
         }
         if (Page.checksum(stored(block)) != page.sum(block)) {
-            throw new WrongContent("'%s' block %d is damaged in %s".formatted(image.path(), block, data.path()));
+            throw store.unreadable(
+                    image,
+                    number,
+                    new WrongContent("'%s' block %d is damaged in %s".formatted(image.path(), block, data.path())));
         }
         return buffer;
     }
@@ -56,10 +59,14 @@ public final class ImageReader implements Closeable {
     }
 
     private ByteBuffer stored(int block) throws IOException {
-        if (data == null) {
-            data = BlockFile.toRead(store.folder(image.path(), number).data());
+        try {
+            if (data == null) {
+                data = BlockFile.toRead(store.folder(image.path(), number).data());
+            }
+            return data.read(page.slot(block), buffer);
+        } catch (IOException failed) {
+            throw store.unreadable(image, number, failed);
         }
-        return data.read(page.slot(block), buffer);
     }
 
     /** The whole image, holes as zeros. Closing it closes this reader. */

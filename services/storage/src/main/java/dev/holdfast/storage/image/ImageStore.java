@@ -6,6 +6,7 @@ import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.InvalidManifest;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.manifest.WrongContent;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.Closeable;
@@ -35,6 +36,9 @@ public final class ImageStore {
 
     /** Indexes that perhaps no snapshot names. */
     private final Set<Path> candidates = ConcurrentHashMap.newKeySet();
+
+    /** Indexes of pages in which a reader has found damage. After a restart, the next reader finds it again. */
+    private final Set<Path> suspect = ConcurrentHashMap.newKeySet();
 
     private boolean listed;
 
@@ -76,6 +80,39 @@ public final class ImageStore {
             } finally {
                 writing.unlock();
             }
+        }
+    }
+
+    /** Such an image is no base for another, which heals the damage: the next one is read or sent whole. */
+    public boolean isSuspect(Image image) {
+        return !suspect.isEmpty() && indexes(image).anyMatch(suspect::contains);
+    }
+
+    boolean isSuspect(Path index) {
+        return suspect.contains(index);
+    }
+
+    void rewritten(Path index) {
+        suspect.remove(index);
+    }
+
+    /** To be told of each failure to read a page. All its indexes may share the damaged block. */
+    IOException unreadable(Image image, int page, IOException failure) throws IOException {
+        if (failure instanceof WrongContent
+                || failure instanceof NoSuchFileException
+                || String.valueOf(failure.getMessage()).contains("Input/output error")) {
+            PageFolder folder = folder(image.path(), page);
+            suspect.add(folder.index(image.page(page)));
+            suspect.addAll(Files.exists(folder.path()) ? folder.indexes() : List.of());
+        }
+        return failure;
+    }
+
+    Page read(Image image, int page) throws IOException {
+        try {
+            return folder(image.path(), page).read(image.page(page));
+        } catch (IOException failed) {
+            throw unreadable(image, page, failed);
         }
     }
 
@@ -127,6 +164,7 @@ public final class ImageStore {
         }
         for (Path index : unused) {
             Files.deleteIfExists(index);
+            suspect.remove(index);
         }
         for (Path page : unused.stream().map(Path::getParent).distinct().toList()) {
             new PageFolder(page).trim();

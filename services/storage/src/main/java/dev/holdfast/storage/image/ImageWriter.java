@@ -86,7 +86,7 @@ public final class ImageWriter implements Closeable {
             unsynced.add(Durable.createDirectory(folder.path().getParent()));
         }
         Files.createDirectories(folder.path());
-        page = folder.read(base.page(next));
+        page = store.read(base, next);
         used = folder.usedSlots();
         data = BlockFile.toWrite(folder.data());
     }
@@ -97,12 +97,18 @@ public final class ImageWriter implements Closeable {
         }
         BlockHash id = page.id();
         changed.put(number, id);
+        if (store.isSuspect(folder.index(id))) {
+            // Stored snapshots name this index, so it changes in one step, after its blocks.
+            Durable.syncAll(Set.of(folder.data(), folder.path(), folder.path().getParent()));
+            Durable.replace(folder.index(id), page.encode());
+            store.rewritten(folder.index(id));
+        }
         if (id.equals(BlockHash.HOLE) || Files.exists(folder.index(id))) {
             abandonPage();
             return;
         }
         store.aboutToWrite(folder.index(id));
-        page.write(folder.index(id));
+        Durable.write(folder.index(id), ByteBuffer.wrap(page.encode()));
         data.close();
         data = null;
         unsynced.addAll(List.of(folder.data(), folder.index(id), folder.path()));

@@ -1,6 +1,5 @@
 package dev.holdfast.storage.image;
 
-import dev.holdfast.host.file.Durable;
 import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry.Image;
@@ -43,9 +42,8 @@ final class Page {
         return page;
     }
 
-    void write(Path file) throws IOException {
-        Durable.write(
-                file, table.putInt(TRAILER, checksum(table.slice(0, TRAILER))).duplicate());
+    byte[] encode() {
+        return table.putInt(TRAILER, checksum(table.slice(0, TRAILER))).array();
     }
 
     static int checksum(ByteBuffer bytes) {

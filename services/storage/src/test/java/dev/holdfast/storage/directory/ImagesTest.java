@@ -1,17 +1,18 @@
 package dev.holdfast.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.host.file.FileCalls;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.ReceiveOutcome;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.Steps;
+import dev.holdfast.storage.volume.StoppedMachine;
 import dev.holdfast.storage.volume.StoredSnapshot;
-import dev.holdfast.storage.volume.TrackedDisks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large files in the image store: through snapshots, transfers, retention and promotions, cut at any step. */
 class ImagesTest {
@@ -54,25 +56,6 @@ class ImagesTest {
     private Store target;
     private StoredSnapshot first;
 
-    /** A machine that has none of the volume's files open. */
-    private record Diskless(List<String> files) implements TrackedDisks {
-
-        @Override
-        public Set<String> marks(String file) {
-            throw new AssertionError(file);
-        }
-
-        @Override
-        public String mark(String file) {
-            throw new AssertionError(file);
-        }
-
-        @Override
-        public Optional<Copying> open(Snapshot base, Map<String, String> since) {
-            return Optional.empty();
-        }
-    }
-
     @BeforeEach
     void takeTheFirst() throws IOException {
         owner = Store.open(folder.resolve("a"), steps);
@@ -82,7 +65,7 @@ class ImagesTest {
             write(zone, ZONE, false);
         }
         first = ((SnapshotOutcome.Taken)
-                        owner.driver.snapshot(owner.request(1, 1, Pause.NOT_RUNNING, new Diskless(List.of()))))
+                        owner.driver.snapshot(owner.request(1, 1, Pause.NOT_RUNNING, new StoppedMachine())))
                 .snapshot();
     }
 
@@ -225,5 +208,42 @@ class ImagesTest {
             assertThat(Arrays.mismatch(disk.readNBytes(ZONE), Arrays.copyOf(content(owner), ZONE)))
                     .isEqualTo(-1);
         }
+    }
+
+    private static void damage(Store store, boolean index) throws IOException {
+        for (Path file : FileTree.children(store.guestFolder().resolve("images/" + DISK + "/0"))) {
+            if (file.endsWith("data") != index) {
+                Files.write(file, new byte[16], StandardOpenOption.WRITE);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void damageOnEitherSideHealsWithTheNextSnapshot(boolean index) throws IOException {
+        damage(owner, index);
+        assertThatThrownBy(() -> owner.stream(Optional.empty(), first.id())).hasMessageContaining("is damaged");
+        String second = owner.snapshot(1, 2).id();
+        target.receiveWhole(owner.stream(Optional.of(first.id()), second));
+
+        damage(target, index);
+        assertThatThrownBy(() -> target.driver.standBy(Store.GUEST)).hasMessageContaining("is damaged");
+        assertThat(target.driver.newestCommon(Store.GUEST, List.of(second))).isEmpty();
+        String third = target.receiveWhole(
+                        owner.stream(Optional.empty(), owner.snapshot(1, 3).id()))
+                .id();
+
+        assertThat(target.driver.newestCommon(Store.GUEST, List.of(third))).isPresent();
+        target.driver.retain(Store.GUEST, 1, Set.of());
+        assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Promoted.class);
+        assertThat(Arrays.mismatch(content(target), content(owner))).isEqualTo(-1);
+    }
+
+    @Test
+    void aRollbackThatFailsLeavesNoCopy() {
+        stepsLeft = 1;
+
+        assertThatThrownBy(() -> owner.driver.prepare(Store.GUEST, first.id())).hasMessageStartingWith("cut at");
+        assertThat(owner.guestFolder().resolve("standby")).doesNotExist();
     }
 }

@@ -99,6 +99,9 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         if (!guest.replicas().containsKey(node)) {
             return node + " holds no replica";
         }
+        if (guest.rollback().flatMap(guest::snapshot).filter(named -> !named.nodes().contains(node)).isPresent()) {
+            return node + " lacks the snapshot to roll back to; to start without it, run 'guest rollback " + guest.name() + " --cancel'";
+        }
         return runsOnLiveNode(state, guest) ? ReadinessRules.lack(state, guest, node) : null;
     }
 

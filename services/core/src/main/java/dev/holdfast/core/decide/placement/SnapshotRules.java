@@ -216,6 +216,9 @@ public final class SnapshotRules {
         if (state.isHalted()) {
             return "no guest can start at present; see 'status'";
         }
+        if (guest.replacement() != null && guest.rollback().isEmpty()) {
+            return guest.name() + " is to start from a backup; start it first";
+        }
         if (guest.phase() instanceof GuestPhase.Starting || guest.destination() != null) {
             return guest.name() + " is starting or moving; ask again in a moment";
         }

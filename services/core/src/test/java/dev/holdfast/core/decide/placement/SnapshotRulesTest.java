@@ -16,6 +16,8 @@ import dev.holdfast.core.message.OperatorCommand.TakeSnapshot;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Observation;
 import dev.holdfast.core.volume.NamedSnapshot;
 import java.time.Duration;
 import java.util.List;
@@ -138,5 +140,31 @@ class SnapshotRulesTest {
         assertThat(cluster.events(ClusterEvent.CommandAnswered.class))
                 .extracting(ClusterEvent.CommandAnswered::answer)
                 .containsExactly("from a");
+    }
+
+    @Test
+    void aRollbackGoesWhereItsSnapshotIs() {
+        take("good", false, "c");
+        take("newer", false, "b");
+        cluster.ask(new RollBack("db", "good"));
+        cluster.orders.forgetAll();
+        cluster.crashUntilFenced("a");
+
+        assertThat(cluster.last(GuestEvent.PromoteReplica.class).node()).isEqualTo("c");
+    }
+
+    @Test
+    void anOldNamedSnapshotIsNoReplicaOfANewTarget() {
+        Snapshot old = take("old", false);
+        Snapshot newest = take("new", false);
+        ClusterState state = Observation.replicaGone(cluster.state(), "db", "c");
+
+        for (Snapshot arrived : List.of(old, newest)) {
+            state = Observation.replicated(
+                    state,
+                    new ReplicaReport.Replicated(
+                            "db", "c", cluster.node("c").incarnation(), arrived, 0, Duration.ZERO, null));
+            assertThat(state.guests().get("db").replicas().containsKey("c")).isEqualTo(arrived.equals(newest));
+        }
     }
 }
