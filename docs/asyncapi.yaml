@@ -3681,9 +3681,9 @@ components:
                             type:
                               type: enum
                               name: GuestAction
-                              doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES: insert
-                                the discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE: let one viewer
-                                connect to it.'
+                              doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power button.
+                                DRIVES: insert the discs and add the disks of the specification. The others admit one viewer.
+                                SCREEN: to its screen. SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
                               symbols:
                                 - RESET
                                 - POWER_BUTTON
@@ -4568,9 +4568,9 @@ components:
                     type:
                       type: enum
                       name: GuestAction
-                      doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES: insert the
-                        discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE: let one viewer connect to
-                        it.'
+                      doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power button. DRIVES:
+                        insert the discs and add the disks of the specification. The others admit one viewer. SCREEN: to its
+                        screen. SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
                       symbols:
                         - RESET
                         - POWER_BUTTON
@@ -9703,9 +9703,9 @@ components:
                             type:
                               type: enum
                               name: GuestAction
-                              doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES: insert
-                                the discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE: let one viewer
-                                connect to it.'
+                              doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power button.
+                                DRIVES: insert the discs and add the disks of the specification. The others admit one viewer.
+                                SCREEN: to its screen. SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
                               symbols:
                                 - RESET
                                 - POWER_BUTTON
@@ -16773,9 +16773,10 @@ components:
                                   type:
                                     type: enum
                                     name: GuestAction
-                                    doc: 'What a node does to a running guest. RESET, POWER_BUTTON: press that button. DRIVES:
-                                      insert the discs and add the disks of the specification. SCREEN, SERIAL, LOG, USAGE:
-                                      let one viewer connect to it.'
+                                    doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power
+                                      button. DRIVES: insert the discs and add the disks of the specification. The others
+                                      admit one viewer. SCREEN: to its screen. SERIAL: to its serial line. LOG: to its log.
+                                      USAGE: to its recent load.'
                                     symbols:
                                       - RESET
                                       - POWER_BUTTON

@@ -82,6 +82,8 @@ final class Samples {
                     random.nextBoolean() ? Map.of() : Map.of("a", text(), "b", text(), "c", text()), text(), text());
         } else if (type == PoolHealth.class) {
             return poolHealth();
+        } else if (type == MachineDisk.class) {
+            return machine().disks().getFirst();
         } else if (type == GuestSpec.class) {
             return guestSpec().with(GuestSpec::backup, random.nextBoolean() ? null : backupPolicy());
         }
