@@ -138,10 +138,10 @@ class MachineMemoryTest {
         awaitStandingStill(false);
     }
 
-    private void awaitStandingStill(boolean still) throws InterruptedException {
+    private void awaitStandingStill(boolean still) throws IOException, InterruptedException {
         long end = System.nanoTime() + SAYS_WITHIN.toNanos();
         while (run.standsStill().isPresent() != still) {
-            assertThat(qemu.isAlive() && System.nanoTime() < end).isTrue();
+            assertThat(qemu.isAlive() && System.nanoTime() < end).as(Files.readString(folder.resolve("a/qemu.log"))).isTrue();
             Thread.sleep(50);
         }
     }
@@ -177,7 +177,8 @@ class MachineMemoryTest {
         MachineSockets sockets = sockets(node);
         program = MachineProgram.of(spec(), folder.resolve(node).resolve("live"), "127.0.0.1", sockets, "test");
         List<String> command = memory == null ? program.command() : MachineProgram.awaitingMemory(program.command(), sockets);
-        qemu = new ProcessBuilder(command.stream().map(each -> each.replace("file=", file)).toList())
+        String locking = file.contains("blkdebug") ? ".image.locking=" : ".locking=";
+        qemu = new ProcessBuilder(command.stream().map(each -> each.replace("file=", file).replace(".locking=", locking)).toList())
                 .redirectErrorStream(true).redirectOutput(folder.resolve(node).resolve("qemu.log").toFile()).start();
         run = new MachineRun("shop", sockets, memory);
     }
