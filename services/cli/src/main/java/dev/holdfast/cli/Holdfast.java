@@ -9,6 +9,7 @@ import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.output.Reason;
 import dev.holdfast.view.output.Wording;
 import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -191,6 +192,8 @@ public final class Holdfast implements Runnable, Root {
         line.getErr().println("holdfast: " + switch (failed) {
             case Failure expected -> Wording.here(expected.getMessage());
             case UncheckedIOException unreadable -> unreadable.getMessage() + ": " + Reason.of(unreadable.getCause());
+            case InvalidPathException name ->
+                "cannot use the file name '" + name.getInput() + "': " + name.getReason() + ". If it has accents, set LC_ALL=C.UTF-8";
             default -> "unexpected error: " + failed + (isDebugged ? "" : ". For a bug report, repeat with " + DEBUG + "=1");
         });
         if (isDebugged) {

@@ -10,6 +10,7 @@ import dev.holdfast.view.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -325,5 +326,14 @@ class HoldfastTest {
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(all.toArray(String[]::new));
+    }
+
+    @Test
+    void aFileNameThatTheSystemCannotTakeIsExplained() throws Exception {
+        CommandLine line = Holdfast.commandLine().setErr(new PrintWriter(err, true));
+
+        line.getExecutionExceptionHandler().handleExecutionException(new InvalidPathException("müller.pid", "unmappable"), line, null);
+
+        assertThat(err.toString()).contains("'müller.pid'", "LC_ALL=C.UTF-8").doesNotContain("unexpected");
     }
 }

@@ -10,16 +10,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The tests of the driver on real OpenZFS, in a virtual machine: see docs/contributing.md#test-on-real-openzfs. */
-@EnabledIfSystemProperty(
-        named = "holdfast.long",
-        matches = "true",
-        disabledReason = "takes long; -Dholdfast.long=true runs it, as does infra/ci/openzfs-vm suite;"
-                + " infra/ci/prepare openzfs-vm installs what it needs")
-@Tag("long")
 class OpenZfsVmTest {
 
     @Test
+    @EnabledIfSystemProperty(
+            named = "holdfast.long",
+            matches = "true",
+            disabledReason = "takes long; -Dholdfast.long=true runs it, as does infra/ci/openzfs-vm suite;"
+                    + " infra/ci/prepare openzfs-vm installs what it needs")
+    @Tag("long")
     void theDriverDoesOnOpenZfsWhatItDoesHere() throws IOException, InterruptedException {
+        runSuite("");
+    }
+
+    @Test
+    @Tag("release")
+    void alsoOnThatOfDebian13() throws IOException, InterruptedException {
+        runSuite("trixie");
+    }
+
+    private static void runSuite(String debian) throws IOException, InterruptedException {
         Path root = Path.of("").toAbsolutePath();
         while (!Files.exists(root.resolve("infra/ci/openzfs-vm"))) {
             root = root.getParent();
@@ -27,6 +37,7 @@ class OpenZfsVmTest {
         ProcessBuilder suite = new ProcessBuilder(root.resolve("infra/ci/openzfs-vm").toString(), "suite")
                 .directory(root.toFile())
                 .inheritIO();
+        suite.environment().put("HOLDFAST_DEBIAN", debian);
         String repository = System.getProperty("maven.repo.local");
         if (repository != null) {
             suite.environment().put("MAVEN_ARGS", "-Dmaven.repo.local=" + repository);
