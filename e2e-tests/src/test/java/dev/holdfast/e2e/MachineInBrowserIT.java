@@ -145,7 +145,7 @@ class MachineInBrowserIT {
         type(screen, "rm /disk/www/chart");
         awaitFile("ward", false);
         cluster.holdfast(0, "replicate", "now", "ward");
-        page.tab().open(console.url("/view?of=usage&guest=ward"));
+        cluster.await("its graphs have two samples", BOOTED, () -> graphs("ward") == 4);
         page.proveAccessible("machine-usage");
 
         Runner first = guest("ward").runners().getFirst();
@@ -261,5 +261,17 @@ class MachineInBrowserIT {
                 BOOTED,
                 () -> Compose.answer(address, "/").contains("A small virtual machine")
                         && Compose.answer(address, "/chart").contains("Linux version") == isThere);
+    }
+
+    private int graphs(String guest) {
+        try {
+            page.tab().open(console.url("/view?of=usage&guest=" + guest));
+            page.await("#usage");
+            return page.tab()
+                    .evaluate("document.querySelectorAll('#usage path[d^=M]').length")
+                    .asInt();
+        } catch (Exception failed) {
+            throw new AssertionError(failed);
+        }
     }
 }
