@@ -1,8 +1,6 @@
 @import dev.holdfast.console.page.GuestRow
 @param GuestRow row
-@if(row.mirror() != null)
-none: mirror on ${row.mirror()}
-@elseif(row.loss() != null)
+@if(row.loss() != null)
 @template.page.age(age = row.loss(), renewed = row.copyTrouble().isEmpty())
 @elseif(row.runs())
 no new copy

@@ -12,6 +12,7 @@ import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.messaging.RecordDecoder;
+import dev.holdfast.qemu.monitor.MemoryFolder;
 import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.DataInputStream;
@@ -66,8 +67,9 @@ class RecoveryServiceTest {
     }
 
     private NodeFacts node() {
+        MemoryMoves moves = new MemoryMoves(new MemoryFolder(folder.resolve("memories")), (node, label, bytes) -> Optional.empty());
         return new NodeFacts(
-                "a", LIFE, folder, null, folder, "machine", folder, start -> null, guest -> Optional.empty(), List::of, () -> true);
+                "a", LIFE, folder, null, folder, "machine", folder, start -> null, guest -> Optional.empty(), List::of, moves, () -> true);
     }
 
     /** A guard that says yes to everything. */

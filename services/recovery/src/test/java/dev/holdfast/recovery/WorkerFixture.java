@@ -84,6 +84,7 @@ abstract class WorkerFixture {
                         "db", "/", "127.0.0.1", service.getLocalPort(), "a", start.epoch(), "java", "lib", null),
                 guest -> Optional.empty(),
                 List::of,
+                null,
                 () -> armed);
         running = new RunningGuests(alive, all -> {});
         thread = Executors.newSingleThreadExecutor();

@@ -5,7 +5,6 @@ import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.replication.OwnedProcess.State;
-import dev.holdfast.replication.mirror.RunSnapshots;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
@@ -14,13 +13,10 @@ import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * whenever a person asks for one, each offered to every target. One snapshot at a time: nothing is taken while another
  * is.
  */
-final class OwnedGuest implements AutoCloseable, RunSnapshots {
+final class OwnedGuest implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedGuest.class);
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -61,8 +57,6 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         private static final Turn LOOK = new Turn(false, null);
     }
 
-    private record Request(String node, boolean isLast, CompletableFuture<Snapshot> taken) {}
-
     private final StartGuest start;
     private final Owner owner;
     private final OwnedProcess process;
@@ -73,11 +67,6 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private final Runnable retention;
     private final Map<String, TargetFeed> targets = new LinkedHashMap<>();
     private final Deque<String> asked = new ArrayDeque<>();
-    /** Those of the mirror that wait for the next snapshot, and those that the one under way answers. */
-    private final List<Request> requests = new ArrayList<>();
-    private final List<Request> served = new ArrayList<>();
-    private volatile Listener listener = _ -> { };
-    private boolean suspended;
     private SnapshotPlan plan;
     private boolean held;
     private boolean resumed;
@@ -110,7 +99,6 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         this.reports = reports;
         this.feeds = feeds;
         this.retention = retention;
-        this.suspended = start.incoming() != null;
         this.thread = Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
     }
 
@@ -150,7 +138,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private boolean awaitRunning() throws InterruptedException {
         long looks = 0;
         while (!closedWithin(start.spec().machine() == null || ++looks > QUICK_LOOKS ? LOOK : QUICK_LOOK)) {
-            if (!isSuspended() && process.state() == State.RUN) {
+            if (process.state() == State.RUN) {
                 trackDisks();
                 process.takeUp();
                 beginPlan();
@@ -190,7 +178,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private synchronized Turn awaitTurn() throws InterruptedException {
         Turn turn = turn();
         if (turn == Turn.LOOK && !closed) {
-            long rest = held || suspended ? LONGEST_WAIT.toMillis() : plan.due().minus(clock.get()).toMillis() + 1;
+            long rest = held ? LONGEST_WAIT.toMillis() : plan.due().minus(clock.get()).toMillis() + 1;
             wait(Math.clamp(Math.max(rest, process.rest().toMillis() + 1), 1, LONGEST_WAIT.toMillis()));
             turn = turn();
         }
@@ -198,17 +186,8 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     }
 
     private Turn turn() {
-        if (suspended) {
-            return Turn.LOOK;
-        }
         if (!asked.isEmpty()) {
             return new Turn(true, asked.peek());
-        }
-        if (!requests.isEmpty()) {
-            served.addAll(requests);
-            requests.clear();
-            suspended = served.stream().anyMatch(Request::isLast);
-            return Turn.DUE;
         }
         Duration now = clock.get();
         if (held || !resumed && (plan.due().compareTo(now) > 0 || process.rest().isPositive())) {
@@ -225,10 +204,8 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         Pause pause = paused ? process.pause() : process.withoutPause();
         SnapshotOutcome outcome;
         try {
-            long sequence = driver.nextSequence(volume(), start.epoch());
-            listener.before(sequence);
             outcome = driver.snapshot(new SnapshotRequest(
-                    volume(), start.epoch(), sequence, owner.node(), owner.incarnation(), clock, pause,
+                    volume(), start.epoch(), driver.nextSequence(volume(), start.epoch()), owner.node(), owner.incarnation(), clock, pause,
                     paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null));
         } catch (IOException | RuntimeException unreadable) {
             // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
@@ -268,15 +245,6 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         if (!held || command != null) {
             targets.values().forEach(target -> target.offer(snapshot, command != null));
         }
-        for (Request request : served) {
-            Optional.ofNullable(targets.get(request.node())).ifPresent(target -> target.offer(snapshot, true));
-            if (problem != null && problem.startsWith(ReplicaReport.SnapshotTaken.NOT_COPIED)) {
-                request.taken().completeExceptionally(new IOException(problem));
-            } else {
-                request.taken().complete(snapshot);
-            }
-        }
-        served.clear();
     }
 
     private Duration next() {
@@ -286,46 +254,9 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private synchronized void dropped(Duration pause, String reason, String command) {
         LOG.warn("snapshot of {} dropped: {}", start.guest(), reason);
         asked.remove(command);
-        served.forEach(request -> request.taken().completeExceptionally(new IOException("its snapshot was dropped: " + reason)));
-        served.clear();
         reports.accept(new ReplicaReport.SnapshotDropped(
                 start.guest(), owner.node(), owner.incarnation(), start.epoch(), pause.toMillis(), reason, next(),
                 command));
-    }
-
-    @Override
-    public void listen(Listener next) {
-        listener = next;
-    }
-
-    @Override
-    public synchronized CompletableFuture<Snapshot> take(String node, boolean isLast) {
-        requests.add(new Request(node, isLast, new CompletableFuture<>()));
-        notifyAll();
-        return requests.getLast().taken();
-    }
-
-    @Override
-    public synchronized void resume() {
-        requests.removeIf(Request::isLast);
-        if (suspended) {
-            suspended = false;
-            notifyAll();
-        }
-    }
-
-    private synchronized boolean isSuspended() {
-        return suspended;
-    }
-
-    @Override
-    public synchronized Optional<Snapshot> arrived(String node) {
-        return Optional.ofNullable(targets.get(node)).map(TargetFeed::newestArrived);
-    }
-
-    @Override
-    public synchronized int failures(String node) {
-        return Optional.ofNullable(targets.get(node)).map(target -> target.status().failures()).orElse(0);
     }
 
     long epoch() {

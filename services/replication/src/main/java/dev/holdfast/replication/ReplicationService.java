@@ -25,11 +25,9 @@ import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.qemu.monitor.MachineSockets;
-import dev.holdfast.replication.mirror.MirrorNode;
-import dev.holdfast.replication.mirror.Mirrors;
-import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transfer.InFlightReceives;
+import dev.holdfast.replication.transfer.MemoryTaker;
 import dev.holdfast.replication.transfer.ReceiveEvent;
 import dev.holdfast.replication.transfer.ReplicaServer;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -85,7 +83,7 @@ public final class ReplicationService implements AutoCloseable {
     private final InFlightReceives receives = new InFlightReceives();
     private final VolumeOrders orders;
     private final SnapshotSender sender;
-    private final Mirrors mirrors;
+    private final MemoryTaker memories;
     private final Supplier<List<String>> others;
     private final LastIncrement lastIncrement;
     private final ReportWriter<ReplicaReport> reports;
@@ -118,7 +116,8 @@ public final class ReplicationService implements AutoCloseable {
      * @param stallLimit by {@link Stall}
      * @param floors this machine's replica floors
      * @param sender sends to the other nodes
-     * @param peers for mirrors and live migrations
+     * @param memory sends what machines leave behind that move
+     * @param memories takes what machines bring that move to this node
      * @param others the other nodes of the cluster: the targets of a guest that names none; asked again and again
      * @param clock the node's witness clock
      * @param placeholders what stands for what in the commands of a guest that is started here
@@ -133,7 +132,8 @@ public final class ReplicationService implements AutoCloseable {
             VolumeDriver driver,
             ReplicaFloors floors,
             SnapshotSender sender,
-            Peers peers,
+            LastMemory memory,
+            MemoryTaker memories,
             Supplier<List<String>> others,
             TopicWriter<ReplicaReport> reports,
             Supplier<Duration> clock,
@@ -150,7 +150,9 @@ public final class ReplicationService implements AutoCloseable {
         this.guard = guard;
         this.driver = driver;
         this.floors = floors;
+        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives);
         this.sender = sender;
+        this.memories = memories;
         this.reports = new ReportWriter<>(reports, ReplicaReport::guest, "replica-reports");
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.clock = clock;
@@ -158,9 +160,7 @@ public final class ReplicationService implements AutoCloseable {
         this.known = known;
         this.kept = new KeptSnapshots(known, clock);
         this.carried = report -> reports.carries(report);
-        this.mirrors = new Mirrors(new MirrorNode(driver, () -> guard.runFolder(), peers, known, this.reports::file, carried, clock));
-        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives, mirrors);
-        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, this.reports::file);
+        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, memory, this.reports::file);
         this.consumer = consumer;
         this.reader = new TopicReader(consumer, decoder);
         this.others = others;
@@ -197,7 +197,7 @@ public final class ReplicationService implements AutoCloseable {
         List.of(ORDERS, STARTS).forEach(topic -> consumer.seek(topic, from.get(topic.topic())));
         server = ReplicaServer.start(
                 new ReplicaServer.Config(listen, node, incarnation, stallLimit, admission), driver, floors, receives,
-                mirrors, this::onReceive);
+                Optional.of(memories), this::onReceive);
         loop.begin();
         Thread.ofVirtual().name("found-branches").start(branches::tellAll);
     }
@@ -246,7 +246,6 @@ public final class ReplicationService implements AutoCloseable {
         reports.file(new ReplicaReport.Replicated(
                 stored.hello().guest(), node, incarnation, stored.snapshot().snapshot(), stored.bytes(), stored.took(),
                 stored.base().orElse(null)));
-        mirrors.stored(stored.hello(), stored.snapshot().snapshot());
         try {
             worker(stored.hello().volume()).execute(() -> standBy(stored.hello().volume()));
         } catch (RejectedExecutionException closed) {
@@ -374,7 +373,6 @@ public final class ReplicationService implements AutoCloseable {
         }
         owned.put(volume, now);
         if (start.spec().machine() != null) {
-            mirrors.own(start, now, () -> placeholders.apply(start).address(), () -> run.state() == OwnedProcess.State.RUN);
             growths.put(start.guest(), new DiskGrowth(
                     start, driver.livePath(volume), MachineSockets.of(guard.runFolder(), start.guest()).copies(),
                     () -> run.state() == OwnedProcess.State.RUN, this::fileIfCarried));
@@ -419,15 +417,6 @@ public final class ReplicationService implements AutoCloseable {
         }
     }
 
-    /** The node stops in order: returns once the machines that are mirrored here do without it. */
-    public void leave() {
-        try {
-            mirrors.leave();
-        } catch (InterruptedException hurried) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** How the copies of each guest that runs here stand, in the order of their names. */
     public List<CopyStatus> copies() {
         return owned.values().stream()
@@ -461,7 +450,6 @@ public final class ReplicationService implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
-        mirrors.close();
         closeServer();
         owned.values().forEach(OwnedGuest::close);
         workers.values().forEach(ExecutorService::shutdown);

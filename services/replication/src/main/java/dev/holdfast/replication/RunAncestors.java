@@ -31,14 +31,12 @@ final class RunAncestors {
             byVolume.put(volume, new Beginning(start.epoch(), Ancestor.ofNewVolume(start.epoch())));
             return;
         }
-        // With its mirror, it holds all that any snapshot of that run does.
-        boolean isComplete = new MirrorStore(driver, volume).wasApplied(start.epoch());
         Stream.concat(driver.snapshots(volume).stream(), driver.replicas(volume).stream())
                 .map(StoredSnapshot::snapshot)
                 .max(Snapshot.NEWEST_LAST)
                 .filter(newest -> newest.epoch() < start.epoch())
                 .ifPresent(newest -> byVolume.put(volume, new Beginning(
-                        start.epoch(), new Ancestor(newest.epoch(), isComplete ? Long.MAX_VALUE : newest.sequence()))));
+                        start.epoch(), new Ancestor(newest.epoch(), newest.sequence()))));
     }
 
     /** Empty if it is not known, as in a process that did not see the start under that epoch. */

@@ -165,9 +165,4 @@ final class TargetFeed implements AutoCloseable {
     void awaitEnd(Duration atMost) throws InterruptedException {
         thread.join(atMost);
     }
-
-    /** The newest one that the target has confirmed; null for none. */
-    synchronized Snapshot newestArrived() {
-        return arrived;
-    }
 }

@@ -41,6 +41,7 @@ class StorageNameTest {
                 target.driver,
                 target.floors,
                 new InFlightReceives(),
+                Optional.empty(),
                 events::add)) {
             SnapshotSender sender = new RoutedSender(
                     "a",

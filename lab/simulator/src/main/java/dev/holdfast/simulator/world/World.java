@@ -45,8 +45,6 @@ public final class World {
 
     /** Whether heartbeats name the leading roles. No node hands one over when it is told to. */
     boolean namesRoles;
-    /** Whether guests are virtual machines, which migrate live and may be mirrored. */
-    boolean hasMachines;
     /** Whether nodes report which guests they can start. Without that, the rules are those during an upgrade. */
     boolean reportsReadiness = true;
     /** Guests that fail on every node, until then. */
@@ -189,8 +187,6 @@ public final class World {
         boolean holdsNewest = before == null || here.holds(before);
         invariants.volume(new VolumeChange.Opened(
                 run.guest(), run.node(), run.epoch(), holdsNewest, "it holds " + here + ", the newest are " + before));
-        volume.isPaused = false;
-        volume.twinOf = 0;
         wrote(run.guest(), machine);
         invariants.started(run, running());
     }
@@ -199,20 +195,11 @@ public final class World {
     public void wrote(String guest, Machine machine) {
         Volume volume = machine.disk.volume(guest);
         volume.live = (volume.live == null ? Content.EMPTY : volume.live).written();
-        if (volume.relay == null) {
-            newest.put(guest, volume.live);
-        } else {
-            volume.relay.accept(volume.live);
-        }
-    }
-
-    /** A mirrored machine sees that write done. */
-    public void acknowledged(String guest, Content write) {
-        newest.merge(guest, write, (before, _) -> before.holds(write) ? before : write);
+        newest.put(guest, volume.live);
     }
 
     void ended(Run run, Machine machine) {
-        if (running.remove(run) != null && !machine.disk.volume(run.guest()).isPaused) {
+        if (running.remove(run) != null) {
             wrote(run.guest(), machine);
         }
         note(() -> "dead: " + run);

@@ -49,7 +49,7 @@ public record NodeFolder(Path root) {
         return root.resolve("volumes");
     }
 
-    /** Where earlier releases kept the memory of a machine that moved. */
+    /** What virtual machines leave and bring that move with their memory. */
     public Path memories() {
         return root.resolve("memories");
     }

@@ -1,6 +1,5 @@
 package dev.holdfast.core.volume;
 
-import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import java.util.Optional;
@@ -49,10 +48,5 @@ public final class VolumeRule {
      */
     public static boolean tooOld(Snapshot newest, Snapshot minimum) {
         return minimum != null && !newest.isAtLeast(minimum);
-    }
-
-    /** Whether the order is read again, after a live migration has made another volume. That raises no floor: it may be given up. */
-    public static boolean isBeforeMigration(GuestEvent.SetAside order, long migration) {
-        return Math.max(order.epoch(), order.surplus()) < migration;
     }
 }

@@ -17,7 +17,6 @@ import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
-import dev.holdfast.host.file.FileTree;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
@@ -28,7 +27,6 @@ import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.RoutedSender;
-import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -53,6 +51,7 @@ public final class Volumes implements Follower.Service {
     private final Routes routes;
     private final Bandwidth bandwidth;
     private final Storage storage;
+    private final Memories memories;
     private final ReplicaFloors floors;
     private final KafkaClients clients;
     private final RecordDecoder decoder;
@@ -66,6 +65,7 @@ public final class Volumes implements Follower.Service {
             NodeConfig config,
             NodeFolder folder,
             Storage storage,
+            Memories memories,
             Routes routes,
             KafkaClients clients,
             RecordDecoder decoder,
@@ -76,7 +76,7 @@ public final class Volumes implements Follower.Service {
         this.routes = routes;
         this.bandwidth = routes.bandwidth();
         this.storage = storage;
-        FileTree.discard(folder.memories());
+        this.memories = memories;
         this.floors = ReplicaFloors.open(folder.machine().resolve("replica-floors"));
         this.clients = clients.of(ServiceName.REPLICATION);
         this.decoder = decoder;
@@ -100,8 +100,7 @@ public final class Volumes implements Follower.Service {
         Admission admission = new Admission(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L));
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
-                new Peers(() -> log.nodes().values(), routes::to, routes.connectLimit(), bandwidth.bytesPerSecond()),
-                this::others, writer,
+                memories.way(incarnation), memories.taker(), this::others, writer,
                 WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE)::now,
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
@@ -119,11 +118,6 @@ public final class Volumes implements Follower.Service {
                 new TopicWriter<>(TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
         backups.begin(incarnation, report -> backupReports.send(report.guest(), report));
         return running;
-    }
-
-    /** See {@link ReplicationService#leave}. */
-    void leave() {
-        Optional.ofNullable(present).ifPresent(running -> running.service().leave());
     }
 
     @PreDestroy
@@ -174,9 +168,6 @@ public final class Volumes implements Follower.Service {
 
         @Override
         public void close() {
-            if (stopping.get()) {
-                service.leave();
-            }
             backups.end();
             service.close();
             reports.close(REPORTS_END_WITHIN);

@@ -44,13 +44,7 @@ public final class Drain {
         }
         progress.accept(operator.ask(leaving).orFailed().text());
         Duration within = moving.plus(longestStop(node));
-        boolean isEmpty = Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS);
-        // A live migration takes as long as its memory needs, and ends by itself.
-        while (!isEmpty && state().node(node).isLive() && holding(node).stream().anyMatch(guest -> guest.openMigration().isPresent())) {
-            progress.accept("still migrating: " + holding(node).stream().map(GuestState::name).collect(Collectors.joining(", ")));
-            isEmpty = Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS);
-        }
-        if (!isEmpty) {
+        if (!Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS)) {
             throw Failure.failed("guests still on " + node + " after " + within.toSeconds() + " s: "
                     + holding(node).stream().map(Drain::reason).collect(Collectors.joining("; "))
                     + ". The node keeps running but accepts no guests. To stop it with its guests, use 'node stop --no-drain'");
@@ -67,8 +61,7 @@ public final class Drain {
     private List<GuestState> holding(String node) {
         ClusterState state = state();
         // One that is on its way to the node arrives first, and then leaves again.
-        Stream<GuestState> arriving = state.guests().values().stream().filter(guest -> node.equals(guest.destination())
-                || guest.openMigration().filter(open -> open.source().node().equals(node)).isPresent());
+        Stream<GuestState> arriving = state.guests().values().stream().filter(guest -> node.equals(guest.destination()));
         return Stream.concat(Departure.holding(state, node).stream(), arriving).distinct().toList();
     }
 

@@ -3,10 +3,7 @@ package dev.holdfast.qemu.command;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MachineSockets;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,12 +54,11 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     List<String> arguments() {
         List<String> all = new ArrayList<>(alike());
         all.addAll(List.of("-qmp", server("unix:", here.sockets().copies())));
-        all.addAll(List.of("-qmp", server("unix:", here.sockets().mirror())));
         all.addAll(disks().locking());
         return List.copyOf(all);
     }
 
-    /** What {@link #likeness} is of. */
+    /** What {@link #likeness} is of: memories also move to and from the releases that had no more than this. */
     private List<String> alike() {
         List<String> all = new ArrayList<>(List.of(
                 here.program().toString(),
@@ -102,14 +98,14 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         return List.copyOf(all);
     }
 
-    /** The machine alone, as a hash. QEMU itself takes a memory into a machine with one device more without a word. */
+    /** The machine alone, as a hash: the same on every node that would run the same one. */
     String likeness() {
         Map<Integer, String> interfaces = new TreeMap<>();
         here.taps().keySet().forEach(card -> interfaces.put(card, "tap" + card));
         Here anywhere = new Here(
                 Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
                 here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
-        return hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike()));
+        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike()));
     }
 
     private boolean isEmulated() {
@@ -177,7 +173,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         }
     }
 
-    /** Nothing for the usual one. */
+    /** Nothing for the usual one, so that such a machine's memory moves to and from older releases. */
     private String hostMtu(MachineNetwork card) {
         int mtu = card.bridge() == null ? BridgeMtus.USUAL : mtus.get(card.bridge());
         return mtu == BridgeMtus.USUAL ? "" : ",host_mtu=" + mtu;
@@ -193,7 +189,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     /** Of a card that has none in the specification: the same on every node, and another for every guest. */
     static String mac(String guest, int card) {
-        byte[] hash = HexFormat.of().parseHex(hash(guest + "/" + card));
+        byte[] hash = HexFormat.of().parseHex(Likeness.hash(guest + "/" + card));
         return "52:54:00:%02x:%02x:%02x".formatted(hash[0], hash[1], hash[2]);
     }
 
@@ -204,13 +200,5 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     /** A comma ends a value, two are one in it. */
     static String escaped(Object value) {
         return value.toString().replace(",", ",,");
-    }
-
-    private static String hash(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException everyJavaHasIt) {
-            throw new IllegalStateException(everyJavaHasIt);
-        }
     }
 }

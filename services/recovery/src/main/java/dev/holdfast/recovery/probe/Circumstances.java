@@ -52,13 +52,17 @@ final class Circumstances {
             return List.of(new ProbeInput.Probed(result, 1));
         }
         List<ProbeInput> inputs = new ArrayList<>();
-        inputs.add(new ProbeInput.Paused(pauses.between(before, ended)));
+        inputs.add(new ProbeInput.Paused(paused(before, ended)));
         if (machine != null) {
             addSigns(inputs, ended);
         }
-        double pausedPart = pauses.between(begun, ended).toNanos() / (double) Math.max(1, ended - begun);
+        double pausedPart = paused(begun, ended).toNanos() / (double) Math.max(1, ended - begun);
         inputs.add(new ProbeInput.Probed(result, 1 - pausedPart));
         return inputs;
+    }
+
+    private Duration paused(long from, long to) {
+        return machine != null && machine.isMoving() ? Duration.ofNanos(to - from) : pauses.between(from, to);
     }
 
     private void addSigns(List<ProbeInput> inputs, long now) throws InterruptedException {
