@@ -102,7 +102,7 @@ final class ZfsRetention {
             return true;
         } catch (ZfsFailed failed) {
             // Held or cloned by somebody, or destroyed already: theirs to say.
-            if (failed.saysAny("busy", "dependent clones", "does not exist")) {
+            if (failed.saysAny("busy", "being held", "dependent clones", "does not exist")) {
                 return false;
             }
             throw failed;

@@ -285,7 +285,7 @@ class ZfsChildrenTest {
         owner.driver.noteCommon(Store.GUEST, "b", first.id());
 
         assertThatThrownBy(() -> Pools.zfs("destroy", pools.dataset("a", "live/log/wal@hf-1-1")))
-                .hasMessageContaining("busy");
+                .hasMessageFindingMatch("busy|being held");
 
         StoredSnapshot second = owner.snapshot(1, 2);
         target.receiveWhole(stream(owner, Optional.of(first), second));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,7 +40,10 @@ class ZfsChildrenPowerCutTest extends ZfsPowerCutTest {
     void whatArrivedInPartIsTakenBackWhereverThatIsCut() throws Exception {
         everyCut = true;
         anOwner();
-        Files.write(owner.live().resolve("data/log/more"), new byte[50_000]);
+        // Not zeros: newer pools compress by default.
+        byte[] more = new byte[50_000];
+        new Random(1).nextBytes(more);
+        Files.write(owner.live().resolve("data/log/more"), more);
         StoredSnapshot second = owner.snapshot(1, 2);
         byte[] increment = owner.stream(Optional.of(first.id()), second.id());
         byte[] butTheLast = Arrays.copyOf(increment, increment.length - 30_000);
