@@ -239,7 +239,7 @@
                 <goals><goal>integration-test</goal><goal>verify</goal></goals>
                 <configuration>
                   <groups>long</groups>
-                  <includes><include>VirtualMachineIT, ImportedMachineIT</include></includes>
+                  <includes><include>MirrorIT, VirtualMachineIT, ImportedMachineIT</include></includes>
                   <reportNameSuffix>trixie</reportNameSuffix>
                   <environmentVariables><PATH>${trixie.path}</PATH></environmentVariables>
                 </configuration>

@@ -283,6 +283,10 @@ channels:
         $ref: '#/components/messages/replica.reports.DeletionReport'
       DiskSizes:
         $ref: '#/components/messages/replica.reports.DiskSizes'
+      MirrorReport:
+        $ref: '#/components/messages/replica.reports.MirrorReport'
+      MigrationReport:
+        $ref: '#/components/messages/replica.reports.MigrationReport'
     bindings:
       kafka:
         topic: replica.reports
@@ -511,6 +515,8 @@ operations:
       - $ref: '#/channels/replica.reports/messages/BackupTimeReached'
       - $ref: '#/channels/replica.reports/messages/DeletionReport'
       - $ref: '#/channels/replica.reports/messages/DiskSizes'
+      - $ref: '#/channels/replica.reports/messages/MirrorReport'
+      - $ref: '#/channels/replica.reports/messages/MigrationReport'
   sendClusterEvents:
     action: send
     channel:
@@ -1654,6 +1660,51 @@ components:
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
           bindingVersion: 0.5.0
+    replica.reports.MirrorReport:
+      name: MirrorReport
+      title: MirrorReport
+      summary: What the node that runs a machine says of its mirror. After a loss, the machine's writes wait until this is
+        decided.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.MirrorReport
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.MigrationReport:
+      name: MigrationReport
+      title: MigrationReport
+      summary: What the source or the target says of a live migration.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.MigrationReport
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
     cluster.events.Decision:
       name: Decision
       title: Decision
@@ -2422,7 +2473,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
       x-version: 5
-      x-derived-id: 2006058184
+      x-derived-id: 2078909340
       schema:
         type: record
         name: GuestSpecsValue
@@ -2725,6 +2776,17 @@ components:
                                 doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
                                   100 to 60000. Null: 10000.'
                                 default: null
+                              - name: mode
+                                type:
+                                  type: enum
+                                  name: ReplicationPolicyMode
+                                  doc: 'How a volume is replicated. SNAPSHOTS: at each interval. SYNCHRONOUS: besides, a second
+                                    node has each write before the machine sees it done.'
+                                  symbols:
+                                    - SNAPSHOTS
+                                    - SYNCHRONOUS
+                                doc: Synchronous is for machines only. It makes zero the default of maxDataLoss.
+                                default: SNAPSHOTS
                           doc: How often its volume is copied to the other nodes.
                         - name: maxDataLossMs
                           type:
@@ -3202,7 +3264,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
       x-version: 5
-      x-derived-id: 1259897122
+      x-derived-id: 1443046010
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3298,6 +3360,14 @@ components:
                               - string
                             doc: 'Name of the node to move it to. Null: placement chooses.'
                             default: null
+                          - name: cold
+                            type: boolean
+                            doc: Whether a machine shuts down and boots instead of migrating live.
+                            default: false
+                          - name: bytesPerSecond
+                            type: long
+                            doc: Limit for a machine's memory; 0 for that of its node.
+                            default: 0
                       - type: record
                         name: ClearGuest
                         doc: Ends the error state of a guest, after a person has looked at it.
@@ -3699,6 +3769,13 @@ components:
                               - string
                             doc: 'SHA-256 of the viewer''s public key, in hexadecimal. Null: the action has no viewer.'
                             default: null
+                      - type: record
+                        name: CancelMove
+                        doc: Gives up the live migration of a machine, unless it has switched over.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
                     doc: What is asked.
                   - name: seen
                     type:
@@ -3777,7 +3854,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
       x-version: 5
-      x-derived-id: 1423342622
+      x-derived-id: 1335738263
       schema:
         type: record
         name: GuestCommandsValue
@@ -4093,6 +4170,17 @@ components:
                                 doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
                                   100 to 60000. Null: 10000.'
                                 default: null
+                              - name: mode
+                                type:
+                                  type: enum
+                                  name: ReplicationPolicyMode
+                                  doc: 'How a volume is replicated. SNAPSHOTS: at each interval. SYNCHRONOUS: besides, a second
+                                    node has each write before the machine sees it done.'
+                                  symbols:
+                                    - SNAPSHOTS
+                                    - SYNCHRONOUS
+                                doc: Synchronous is for machines only. It makes zero the default of maxDataLoss.
+                                default: SNAPSHOTS
                           doc: How often its volume is copied to the other nodes.
                         - name: maxDataLossMs
                           type:
@@ -4518,6 +4606,25 @@ components:
                       - 'null'
                       - string
                     doc: 'The generation id that a machine with a uuid is started with. Null: it has none.'
+                    default: null
+                  - name: incoming
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Runner
+                        doc: 'A possible runner of a guest: that incarnation of that node may be running it under that epoch,
+                          for all the log can prove.'
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The life of the node.
+                          - name: epoch
+                            type: long
+                            doc: The epoch under which it may be running the guest.
+                    doc: 'The run whose memory it waits for. It runs only once that has ended. Null: it boots.'
                     default: null
               - type: record
                 name: StopGuest
@@ -5117,7 +5224,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.commands-value
       x-version: 2
-      x-derived-id: 1297129458
+      x-derived-id: 1885508144
       schema:
         type: record
         name: ReplicaCommandsValue
@@ -5196,6 +5303,55 @@ components:
                       - string
                     doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                     default: null
+                  - name: mirror
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Mirror
+                        doc: The second copy of the writes of one run of a machine.
+                        fields:
+                          - name: epoch
+                            type: long
+                            doc: That of the run.
+                          - name: generation
+                            type: long
+                            doc: Grows with each connection and each loss.
+                          - name: stage
+                            type:
+                              type: enum
+                              name: MirrorStage
+                              doc: 'Where a mirror stands. SYNCING: it takes writes, and lacks the snapshot that they build
+                                on. IN_SYNC: it has every acknowledged write. LOST: there should be one. OFF: none is wanted.'
+                              symbols:
+                                - SYNCING
+                                - IN_SYNC
+                                - LOST
+                                - OFF
+                            doc: Where it stands.
+                          - name: node
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name of the node that holds or held it. Null: none.'
+                            default: null
+                          - name: base
+                            type:
+                              - 'null'
+                              - Snapshot
+                            doc: 'The oldest snapshot that its writes complete. Null: it is not in sync.'
+                            default: null
+                          - name: reason
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why it is lost. Null: it is not.'
+                            default: null
+                          - name: decision
+                            type: long
+                            doc: Number of the decision that recorded this; 0 in a report.
+                    doc: 'The record that proves that the mirror on this node completes the snapshot. Null: the snapshot alone
+                      is promoted.'
+                    default: null
               - type: record
                 name: ReplicateFinal
                 doc: Replication on that node is to snapshot the stopped volume and send it to the target, so that a move
@@ -5254,6 +5410,10 @@ components:
                       - string
                     doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                     default: null
+                  - name: surplus
+                    type: long
+                    doc: Epoch of the live migration that left the volume, which is then deleted; 0 for none.
+                    default: 0
               - type: record
                 name: ReplicateNow
                 doc: Replication on that node is to take a snapshot of the running guest now and to send it to every target.
@@ -5346,7 +5506,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.reports-value
       x-version: 3
-      x-derived-id: 1863465023
+      x-derived-id: 1438458544
       schema:
         type: record
         name: ReplicaReportsValue
@@ -6025,12 +6185,106 @@ components:
                       type: map
                       values: long
                     doc: Per file of a disk its size in bytes.
+              - type: record
+                name: MirrorReport
+                doc: What the node that runs a machine says of its mirror. After a loss, the machine's writes wait until this
+                  is decided.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: node
+                    type: string
+                    doc: Name of the node that reports.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The life of that node.
+                  - name: mirror
+                    type:
+                      type: record
+                      name: Mirror
+                      doc: The second copy of the writes of one run of a machine.
+                      fields:
+                        - name: epoch
+                          type: long
+                          doc: That of the run.
+                        - name: generation
+                          type: long
+                          doc: Grows with each connection and each loss.
+                        - name: stage
+                          type:
+                            type: enum
+                            name: MirrorStage
+                            doc: 'Where a mirror stands. SYNCING: it takes writes, and lacks the snapshot that they build
+                              on. IN_SYNC: it has every acknowledged write. LOST: there should be one. OFF: none is wanted.'
+                            symbols:
+                              - SYNCING
+                              - IN_SYNC
+                              - LOST
+                              - OFF
+                          doc: Where it stands.
+                        - name: node
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Name of the node that holds or held it. Null: none.'
+                          default: null
+                        - name: base
+                          type:
+                            - 'null'
+                            - Snapshot
+                          doc: 'The oldest snapshot that its writes complete. Null: it is not in sync.'
+                          default: null
+                        - name: reason
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Why it is lost. Null: it is not.'
+                          default: null
+                        - name: decision
+                          type: long
+                          doc: Number of the decision that recorded this; 0 in a report.
+                    doc: Its new state.
+              - type: record
+                name: MigrationReport
+                doc: What the source or the target says of a live migration.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: node
+                    type: string
+                    doc: Name of the node that reports.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The life of that node.
+                  - name: epoch
+                    type: long
+                    doc: That of the target's run.
+                  - name: outcome
+                    type:
+                      type: enum
+                      name: MigrationReportOutcome
+                      doc: 'What a node says of a live migration. PREPARED: both volumes get each write. FAILED: this node
+                        takes no further part; a source has not handed over. IMPOSSIBLE: the same, and another try would end
+                        alike.'
+                      symbols:
+                        - PREPARED
+                        - FAILED
+                        - IMPOSSIBLE
+                    doc: What happened.
+                  - name: reason
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Why it failed. Null: it has not.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 8
-      x-derived-id: 1325170368
+      x-derived-id: 1585714463
       schema:
         type: record
         name: ClusterEventsValue
@@ -7174,6 +7428,17 @@ components:
                                         doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
                                           100 to 60000. Null: 10000.'
                                         default: null
+                                      - name: mode
+                                        type:
+                                          type: enum
+                                          name: ReplicationPolicyMode
+                                          doc: 'How a volume is replicated. SNAPSHOTS: at each interval. SYNCHRONOUS: besides,
+                                            a second node has each write before the machine sees it done.'
+                                          symbols:
+                                            - SNAPSHOTS
+                                            - SYNCHRONOUS
+                                        doc: Synchronous is for machines only. It makes zero the default of maxDataLoss.
+                                        default: SNAPSHOTS
                                   doc: How often its volume is copied to the other nodes.
                                 - name: maxDataLossMs
                                   type:
@@ -7611,6 +7876,25 @@ components:
                               - string
                             doc: 'The generation id that a machine with a uuid is started with. Null: it has none.'
                             default: null
+                          - name: incoming
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Runner
+                                doc: 'A possible runner of a guest: that incarnation of that node may be running it under
+                                  that epoch, for all the log can prove.'
+                                fields:
+                                  - name: node
+                                    type: string
+                                    doc: Name of the node.
+                                  - name: incarnation
+                                    type: Incarnation
+                                    doc: The life of the node.
+                                  - name: epoch
+                                    type: long
+                                    doc: The epoch under which it may be running the guest.
+                            doc: 'The run whose memory it waits for. It runs only once that has ended. Null: it boots.'
+                            default: null
                       - type: record
                         name: StopGuest
                         doc: Recovery on that node is to stop the guest and to report when it is verified dead.
@@ -7691,6 +7975,56 @@ components:
                               - string
                             doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                             default: null
+                          - name: mirror
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Mirror
+                                doc: The second copy of the writes of one run of a machine.
+                                fields:
+                                  - name: epoch
+                                    type: long
+                                    doc: That of the run.
+                                  - name: generation
+                                    type: long
+                                    doc: Grows with each connection and each loss.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: MirrorStage
+                                      doc: 'Where a mirror stands. SYNCING: it takes writes, and lacks the snapshot that they
+                                        build on. IN_SYNC: it has every acknowledged write. LOST: there should be one. OFF:
+                                        none is wanted.'
+                                      symbols:
+                                        - SYNCING
+                                        - IN_SYNC
+                                        - LOST
+                                        - OFF
+                                    doc: Where it stands.
+                                  - name: node
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Name of the node that holds or held it. Null: none.'
+                                    default: null
+                                  - name: base
+                                    type:
+                                      - 'null'
+                                      - Snapshot
+                                    doc: 'The oldest snapshot that its writes complete. Null: it is not in sync.'
+                                    default: null
+                                  - name: reason
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Why it is lost. Null: it is not.'
+                                    default: null
+                                  - name: decision
+                                    type: long
+                                    doc: Number of the decision that recorded this; 0 in a report.
+                            doc: 'The record that proves that the mirror on this node completes the snapshot. Null: the snapshot
+                              alone is promoted.'
+                            default: null
                       - type: record
                         name: ReplicateFinal
                         doc: Replication on that node is to snapshot the stopped volume and send it to the target, so that
@@ -7749,6 +8083,10 @@ components:
                               - string
                             doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                             default: null
+                          - name: surplus
+                            type: long
+                            doc: Epoch of the live migration that left the volume, which is then deleted; 0 for none.
+                            default: 0
                       - type: record
                         name: ReplicateNow
                         doc: Replication on that node is to take a snapshot of the running guest now and to send it to every
@@ -7891,6 +8229,14 @@ components:
                                     - string
                                   doc: 'Name of the node asked for. Null: placement chooses.'
                                   default: null
+                                - name: cold
+                                  type: boolean
+                                  doc: Whether a machine shuts down and boots instead of migrating live.
+                                  default: false
+                                - name: bytesPerSecond
+                                  type: long
+                                  doc: Limit for a machine's memory; 0 for that of its node.
+                                  default: 0
                             doc: Why, and where to.
                       - type: record
                         name: MoveEnded
@@ -7975,21 +8321,7 @@ components:
                             type: string
                             doc: Name of the guest.
                           - name: runner
-                            type:
-                              type: record
-                              name: Runner
-                              doc: 'A possible runner of a guest: that incarnation of that node may be running it under that
-                                epoch, for all the log can prove.'
-                              fields:
-                                - name: node
-                                  type: string
-                                  doc: Name of the node.
-                                - name: incarnation
-                                  type: Incarnation
-                                  doc: The life of the node.
-                                - name: epoch
-                                  type: long
-                                  doc: The epoch under which it may be running the guest.
+                            type: Runner
                             doc: Where it runs.
                       - type: record
                         name: RunnerDischarged
@@ -9726,13 +10058,72 @@ components:
                               type: array
                               items: MachineDisk
                             doc: 'For DRIVES: those of the specification. Otherwise none.'
+                      - type: record
+                        name: MirrorChanged
+                        doc: A machine's mirror is syncing, in sync, lost or off.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: mirror
+                            type: Mirror
+                            doc: Its new state.
+                      - type: record
+                        name: MigrationChanged
+                        doc: A live migration has begun, advanced or ended.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: migration
+                            type:
+                              type: record
+                              name: Migration
+                              doc: The move of a running machine.
+                              fields:
+                                - name: source
+                                  type: Runner
+                                  doc: The run that it leaves.
+                                - name: target
+                                  type: Runner
+                                  doc: The run that takes over.
+                                - name: stage
+                                  type:
+                                    type: enum
+                                    name: MigrationStage
+                                    doc: 'Where a live migration stands. PREPARING: the target gets the disks. COPYING: it
+                                      gets the memory. SWITCHED: it runs the machine, and the source still gets each write.
+                                      ENDED: one volume counts again.'
+                                    symbols:
+                                      - PREPARING
+                                      - COPYING
+                                      - SWITCHED
+                                      - ENDED
+                                  doc: Where it stands.
+                                - name: failure
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Why it is to be given up, or was. Null: it is not.'
+                                  default: null
+                                - name: doubted
+                                  type: boolean
+                                  doc: Whether the log was in doubt while it was open. Then neither volume is deleted.
+                                  default: false
+                            doc: Its new state.
+                          - name: kept
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name of the node whose volume counts from here on. Null: it has not ended.'
+                            default: null
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 8
-      x-derived-id: 1769338571
+      x-derived-id: 1954487020
       schema:
         type: record
         name: ClusterStateValue
@@ -11510,6 +11901,17 @@ components:
                                 doc: 'Without a hook: how long a machine''s agent may take to freeze it, in milliseconds,
                                   100 to 60000. Null: 10000.'
                                 default: null
+                              - name: mode
+                                type:
+                                  type: enum
+                                  name: ReplicationPolicyMode
+                                  doc: 'How a volume is replicated. SNAPSHOTS: at each interval. SYNCHRONOUS: besides, a second
+                                    node has each write before the machine sees it done.'
+                                  symbols:
+                                    - SNAPSHOTS
+                                    - SYNCHRONOUS
+                                doc: Synchronous is for machines only. It makes zero the default of maxDataLoss.
+                                default: SNAPSHOTS
                           doc: How often its volume is copied to the other nodes.
                         - name: maxDataLossMs
                           type:
@@ -12147,6 +12549,14 @@ components:
                               - string
                             doc: 'Name of the node asked for. Null: placement chooses.'
                             default: null
+                          - name: cold
+                            type: boolean
+                            doc: Whether a machine shuts down and boots instead of migrating live.
+                            default: false
+                          - name: bytesPerSecond
+                            type: long
+                            doc: Limit for a machine's memory; 0 for that of its node.
+                            default: 0
                     doc: 'The move under way. Null: none.'
                     default: null
                   - name: finalSnapshot
@@ -12999,12 +13409,104 @@ components:
                             doc: The nodes that have reported that they hold it.
                     doc: The snapshots that people took, oldest first.
                     default: []
+                  - name: mirror
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Mirror
+                        doc: The second copy of the writes of one run of a machine.
+                        fields:
+                          - name: epoch
+                            type: long
+                            doc: That of the run.
+                          - name: generation
+                            type: long
+                            doc: Grows with each connection and each loss.
+                          - name: stage
+                            type:
+                              type: enum
+                              name: MirrorStage
+                              doc: 'Where a mirror stands. SYNCING: it takes writes, and lacks the snapshot that they build
+                                on. IN_SYNC: it has every acknowledged write. LOST: there should be one. OFF: none is wanted.'
+                              symbols:
+                                - SYNCING
+                                - IN_SYNC
+                                - LOST
+                                - OFF
+                            doc: Where it stands.
+                          - name: node
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Name of the node that holds or held it. Null: none.'
+                            default: null
+                          - name: base
+                            type:
+                              - 'null'
+                              - Snapshot
+                            doc: 'The oldest snapshot that its writes complete. Null: it is not in sync.'
+                            default: null
+                          - name: reason
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why it is lost. Null: it is not.'
+                            default: null
+                          - name: decision
+                            type: long
+                            doc: Number of the decision that recorded this; 0 in a report.
+                    doc: 'What was last recorded of its mirror. Null: nothing.'
+                    default: null
+                  - name: migration
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Migration
+                        doc: The move of a running machine.
+                        fields:
+                          - name: source
+                            type: Runner
+                            doc: The run that it leaves.
+                          - name: target
+                            type: Runner
+                            doc: The run that takes over.
+                          - name: stage
+                            type:
+                              type: enum
+                              name: MigrationStage
+                              doc: 'Where a live migration stands. PREPARING: the target gets the disks. COPYING: it gets
+                                the memory. SWITCHED: it runs the machine, and the source still gets each write. ENDED: one
+                                volume counts again.'
+                              symbols:
+                                - PREPARING
+                                - COPYING
+                                - SWITCHED
+                                - ENDED
+                            doc: Where it stands.
+                          - name: failure
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why it is to be given up, or was. Null: it is not.'
+                            default: null
+                          - name: doubted
+                            type: boolean
+                            doc: Whether the log was in doubt while it was open. Then neither volume is deleted.
+                            default: false
+                    doc: 'Its last live migration. Null: none.'
+                    default: null
+                  - name: surplus
+                    type:
+                      type: map
+                      values: long
+                    doc: Per node the epoch of the live migration that left a volume there with no data of its own.
+                    default: {}
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 8
-      x-derived-id: 1692750834
+      x-derived-id: 1506335781
       schema:
         type: record
         name: AuditJournalValue
@@ -14222,6 +14724,17 @@ components:
                                               doc: 'Without a hook: how long a machine''s agent may take to freeze it, in
                                                 milliseconds, 100 to 60000. Null: 10000.'
                                               default: null
+                                            - name: mode
+                                              type:
+                                                type: enum
+                                                name: ReplicationPolicyMode
+                                                doc: 'How a volume is replicated. SNAPSHOTS: at each interval. SYNCHRONOUS:
+                                                  besides, a second node has each write before the machine sees it done.'
+                                                symbols:
+                                                  - SNAPSHOTS
+                                                  - SYNCHRONOUS
+                                              doc: Synchronous is for machines only. It makes zero the default of maxDataLoss.
+                                              default: SNAPSHOTS
                                         doc: How often its volume is copied to the other nodes.
                                       - name: maxDataLossMs
                                         type:
@@ -14669,6 +15182,25 @@ components:
                                     - string
                                   doc: 'The generation id that a machine with a uuid is started with. Null: it has none.'
                                   default: null
+                                - name: incoming
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: Runner
+                                      doc: 'A possible runner of a guest: that incarnation of that node may be running it
+                                        under that epoch, for all the log can prove.'
+                                      fields:
+                                        - name: node
+                                          type: string
+                                          doc: Name of the node.
+                                        - name: incarnation
+                                          type: Incarnation
+                                          doc: The life of the node.
+                                        - name: epoch
+                                          type: long
+                                          doc: The epoch under which it may be running the guest.
+                                  doc: 'The run whose memory it waits for. It runs only once that has ended. Null: it boots.'
+                                  default: null
                             - type: record
                               name: StopGuest
                               doc: Recovery on that node is to stop the guest and to report when it is verified dead.
@@ -14749,6 +15281,56 @@ components:
                                     - string
                                   doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                                   default: null
+                                - name: mirror
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: Mirror
+                                      doc: The second copy of the writes of one run of a machine.
+                                      fields:
+                                        - name: epoch
+                                          type: long
+                                          doc: That of the run.
+                                        - name: generation
+                                          type: long
+                                          doc: Grows with each connection and each loss.
+                                        - name: stage
+                                          type:
+                                            type: enum
+                                            name: MirrorStage
+                                            doc: 'Where a mirror stands. SYNCING: it takes writes, and lacks the snapshot
+                                              that they build on. IN_SYNC: it has every acknowledged write. LOST: there should
+                                              be one. OFF: none is wanted.'
+                                            symbols:
+                                              - SYNCING
+                                              - IN_SYNC
+                                              - LOST
+                                              - OFF
+                                          doc: Where it stands.
+                                        - name: node
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Name of the node that holds or held it. Null: none.'
+                                          default: null
+                                        - name: base
+                                          type:
+                                            - 'null'
+                                            - Snapshot
+                                          doc: 'The oldest snapshot that its writes complete. Null: it is not in sync.'
+                                          default: null
+                                        - name: reason
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Why it is lost. Null: it is not.'
+                                          default: null
+                                        - name: decision
+                                          type: long
+                                          doc: Number of the decision that recorded this; 0 in a report.
+                                  doc: 'The record that proves that the mirror on this node completes the snapshot. Null:
+                                    the snapshot alone is promoted.'
+                                  default: null
                             - type: record
                               name: ReplicateFinal
                               doc: Replication on that node is to snapshot the stopped volume and send it to the target, so
@@ -14808,6 +15390,10 @@ components:
                                     - string
                                   doc: 'Name under which the node keeps the guest''s volume. Null: the guest''s name.'
                                   default: null
+                                - name: surplus
+                                  type: long
+                                  doc: Epoch of the live migration that left the volume, which is then deleted; 0 for none.
+                                  default: 0
                             - type: record
                               name: ReplicateNow
                               doc: Replication on that node is to take a snapshot of the running guest now and to send it
@@ -14950,6 +15536,14 @@ components:
                                           - string
                                         doc: 'Name of the node asked for. Null: placement chooses.'
                                         default: null
+                                      - name: cold
+                                        type: boolean
+                                        doc: Whether a machine shuts down and boots instead of migrating live.
+                                        default: false
+                                      - name: bytesPerSecond
+                                        type: long
+                                        doc: Limit for a machine's memory; 0 for that of its node.
+                                        default: 0
                                   doc: Why, and where to.
                             - type: record
                               name: MoveEnded
@@ -15034,21 +15628,7 @@ components:
                                   type: string
                                   doc: Name of the guest.
                                 - name: runner
-                                  type:
-                                    type: record
-                                    name: Runner
-                                    doc: 'A possible runner of a guest: that incarnation of that node may be running it under
-                                      that epoch, for all the log can prove.'
-                                    fields:
-                                      - name: node
-                                        type: string
-                                        doc: Name of the node.
-                                      - name: incarnation
-                                        type: Incarnation
-                                        doc: The life of the node.
-                                      - name: epoch
-                                        type: long
-                                        doc: The epoch under which it may be running the guest.
+                                  type: Runner
                                   doc: Where it runs.
                             - type: record
                               name: RunnerDischarged
@@ -16797,6 +17377,65 @@ components:
                                     type: array
                                     items: MachineDisk
                                   doc: 'For DRIVES: those of the specification. Otherwise none.'
+                            - type: record
+                              name: MirrorChanged
+                              doc: A machine's mirror is syncing, in sync, lost or off.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: mirror
+                                  type: Mirror
+                                  doc: Its new state.
+                            - type: record
+                              name: MigrationChanged
+                              doc: A live migration has begun, advanced or ended.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: migration
+                                  type:
+                                    type: record
+                                    name: Migration
+                                    doc: The move of a running machine.
+                                    fields:
+                                      - name: source
+                                        type: Runner
+                                        doc: The run that it leaves.
+                                      - name: target
+                                        type: Runner
+                                        doc: The run that takes over.
+                                      - name: stage
+                                        type:
+                                          type: enum
+                                          name: MigrationStage
+                                          doc: 'Where a live migration stands. PREPARING: the target gets the disks. COPYING:
+                                            it gets the memory. SWITCHED: it runs the machine, and the source still gets each
+                                            write. ENDED: one volume counts again.'
+                                          symbols:
+                                            - PREPARING
+                                            - COPYING
+                                            - SWITCHED
+                                            - ENDED
+                                        doc: Where it stands.
+                                      - name: failure
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Why it is to be given up, or was. Null: it is not.'
+                                        default: null
+                                      - name: doubted
+                                        type: boolean
+                                        doc: Whether the log was in doubt while it was open. Then neither volume is deleted.
+                                        default: false
+                                  doc: Its new state.
+                                - name: kept
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Name of the node whose volume counts from here on. Null: it has not ended.'
+                                  default: null
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -1,6 +1,8 @@
 @import dev.holdfast.console.page.GuestRow
 @param GuestRow row
-@if(row.loss() != null)
+@if(row.mirror() != null)
+none: mirror on ${row.mirror()}
+@elseif(row.loss() != null)
 @template.page.age(age = row.loss(), renewed = row.copyTrouble().isEmpty())
 @elseif(row.runs())
 no new copy

@@ -25,7 +25,9 @@
       @if(first || situation.isOld())
         ${verdict.detail()}
       @endif
-      @if(first && verdict.loss() != null && !situation.isPast())
+      @if(first && verdict.loss() != null && verdict.loss().isZero() && !situation.isPast())
+        Losing any one node now would cost no data.
+      @elseif(first && verdict.loss() != null && !situation.isPast())
         Losing any one node now would cost about @template.page.age(age = verdict.loss(), renewed = true) of data.
       @endif
       @if(verdict.stood() != null)

@@ -3,6 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.OperatorCommand;
@@ -11,6 +12,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.process.SearchPath;
+import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.browser.Tab;
 import java.nio.file.Files;
@@ -28,12 +30,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** A week with a machine: created, typed on, broken, failed over, rolled back and cloned, mostly in Chromium. */
+/** A week with a machine: created, typed on, broken, failed over, rolled back and cloned, mostly in Chromium, with access control. */
 @Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MachineInBrowserIT {
 
     private static final Duration BOOTED = Duration.ofMinutes(3);
+    private static final String PERSON = "nightshift";
     private static final Path PICTURES = Path.of("target/pictures");
 
     /** Writes "!" to the serial line at each tick of the timer: mov dx,0x3f8; mov al,'!'; out dx,al; sti; hlt; jmp back. */
@@ -61,13 +64,18 @@ class MachineInBrowserIT {
         Files.write(discs.resolve("boot"), Arrays.copyOf(HexFormat.of().parseHex(BOOT_CODE), 2048));
         Command.run(
                 0, discs, List.of("genisoimage", "-quiet", "-b", "boot", "-no-emul-boot", "-o", "tiny.iso", "boot"));
-        cluster = TestCluster.withoutGuests("browser");
+        cluster = TestCluster.withoutGuests("browser", Blueprint.of(3, "default").secured(true));
         cluster.keepFromOthers();
+        cluster.holdfast(0, "security", "user", "add", PERSON);
+        cluster.holdfast(0, "security", "user", "role", PERSON, "administrate");
         console = new ConsoleProcess(
                 cluster.folder(), "--data", cluster.machines().data().toString());
         browser = Browser.start(cluster.folder().resolve("browser"));
         page = new ConsolePage(browser.newTab());
         page.tab().open(console.address());
+        page.fill("#name", PERSON);
+        page.fill("#password", Files.readString(new ClusterFolder(cluster.machines().data()).secrets().passwordOf(PERSON)).strip());
+        page.use("form button");
         page.await("#verdict");
     }
 
@@ -107,9 +115,12 @@ class MachineInBrowserIT {
                 .contains("disk becomes system.raw", "Nothing was changed");
         page.tab().open(console.url("/task?do=create"));
         page.proveAccessible("machine-create");
-        assertThat(page.tab().evaluate("""
-                new Promise(done => new WebSocket(`ws://${location.host}/view/socket?of=screen&guest=fresh&token=other`)
-                  .onclose = event => done(event.reason))""").asText()).contains("another session");
+        // Often, because the refusal races with the handshake.
+        for (int i = 0; i < 200; i++) {
+            assertThat(page.tab().evaluate("""
+                    new Promise(done => new WebSocket(`ws://${location.host}/view/socket?of=screen&guest=fresh&token=other`)
+                      .onclose = event => done(`${event.code} ${event.reason}`))""").asText()).as("try %d", i).contains("another session");
+        }
     }
 
     @Test
@@ -168,9 +179,9 @@ class MachineInBrowserIT {
         screen.tab().photograph(PICTURES.resolve("machine-screen.png"));
         assertThat(cluster.events(GuestEvent.PerformAction.class))
                 .extracting(GuestEvent.PerformAction::summary)
-                .contains(
-                        "ward: nightshift opens its screen on " + first.node(),
-                        "ward: nightshift opens its screen on " + second.node());
+                .filteredOn(summary -> summary.startsWith("ward: " + PERSON))
+                .anyMatch(summary -> summary.endsWith("opens its screen on " + first.node()))
+                .anyMatch(summary -> summary.endsWith("opens its screen on " + second.node()));
 
         cluster.healLinks();
         cluster.start(first.node());
@@ -224,7 +235,6 @@ class MachineInBrowserIT {
             page.tab().evaluate("document.forms.task.elements['%s'].value = '%s'".formatted(fields[i], fields[i + 1]));
         }
         page.fill("#task-why", "a test");
-        page.fill("#task-who", "nightshift");
         page.use("#task button");
         String answer = page.await("#answer.ok, #answer.bad");
         assertThat(page.text("h1")).as(answer).isEqualTo("Done");

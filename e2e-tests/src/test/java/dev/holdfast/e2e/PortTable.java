@@ -12,8 +12,7 @@ import dev.holdfast.messaging.security.AccessRules;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.replication.transfer.Hello;
-import dev.holdfast.replication.transfer.MemoryOffer;
-import dev.holdfast.replication.transfer.MemorySender;
+import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.replication.transport.TlsRoute;
@@ -50,6 +49,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.assertj.core.api.Assertions;
 
 /** Asks each port of a node with everything that somebody has, and says what it answered in the words of docs/security.md. */
 final class PortTable {
@@ -160,9 +160,9 @@ final class PortTable {
     private String copies(Credentials credentials) {
         Route plain = new TcpRoute(new InetSocketAddress(config.addressOf(node), Ports.REPLICATION));
         Incarnation first = new Incarnation(1, 1);
-        MemoryOffer question = new MemoryOffer(new Hello("db", 1, "a", first, "z", first, "", List.of()), "host", 1);
+        Tunnel.Request question = new Tunnel.Request(new Hello("db", 1, "a", first, "z", first, "", List.of()), Tunnel.Kind.MIRROR, 1);
         return Stream.of(plain, new TlsRoute(plain, new PeerTls(credentials), node, PATIENCE))
-                .map(route -> new MemorySender(PATIENCE, PATIENCE).ask(route, question).orElseThrow())
+                .map(route -> Assertions.catchIOException(() -> Tunnel.open(route, question, PATIENCE)).getMessage())
                 .anyMatch(answer -> answer.startsWith("meant for z")) ? "copies" : NOTHING;
     }
 

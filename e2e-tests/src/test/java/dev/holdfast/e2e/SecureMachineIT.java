@@ -76,7 +76,7 @@ class SecureMachineIT {
             cluster.holdfast(0, "guest", "switchover", GUEST);
             expectElsewhere(cluster, first, identity);
             assertThat(cluster.events(RunnerDischarged.class))
-                    .anyMatch(it -> it.summary().contains("its memory was saved"));
+                    .anyMatch(it -> it.summary().contains("it migrated live"));
             assertThat(generationId(cluster)).isEqualTo(generation);
 
             String second = cluster.owner();

@@ -217,8 +217,12 @@ final class TestCluster implements AutoCloseable {
 
     /** Three nodes with profile fast, for a test that brings the guest of that name by itself. */
     static TestCluster withoutGuests(String name) throws IOException {
+        return withoutGuests(name, Blueprint.of(3, "fast"));
+    }
+
+    static TestCluster withoutGuests(String name, Blueprint blueprint) throws IOException {
         Path folder = newFolder(name);
-        TestCluster test = new TestCluster(folder, SharedMachines.like(Blueprint.of(3, "fast"), folder), name);
+        TestCluster test = new TestCluster(folder, SharedMachines.like(blueprint, folder), name);
         try {
             test.bringUp();
             test.isForOthers = true;

@@ -54,7 +54,7 @@ class VirtualMachineIT {
             cluster.holdfast(0, "guest", "switchover", MACHINE.name(), "--why", "test");
             cluster.awaitAnsweringElsewhere(first);
             assertThat(cluster.load().check(CHECK).rowsLost()).as("rows lost in an orderly move").isZero();
-            assertThat(cluster.events(RunnerDischarged.class)).anyMatch(event -> event.summary().contains("its memory was saved"));
+            assertThat(cluster.events(RunnerDischarged.class)).anyMatch(event -> event.summary().contains("it migrated live"));
 
             type(cluster, "echo whole > /disk/chart; sync");
             cluster.holdfast(0, "guest", "snapshot", MACHINE.name(), "whole");
@@ -114,7 +114,7 @@ class VirtualMachineIT {
             String first = cluster.owner();
             cluster.holdfast(0, "guest", "switchover", MACHINE.name());
             cluster.awaitAnsweringElsewhere(first);
-            assertThat(cluster.events(RunnerDischarged.class)).anyMatch(event -> event.summary().contains("its memory was saved"));
+            assertThat(cluster.events(RunnerDischarged.class)).anyMatch(event -> event.summary().contains("it migrated live"));
             expectVariable(cluster);
 
             String second = cluster.owner();

@@ -132,7 +132,7 @@ public final class TopicCatalogue {
             List.of("SnapshotTaken", "SnapshotDropped", "Replicated", "ReplicationFailed", "ReplicaPromoted",
                     "PromoteFailed", "SetAsideDone", "SetAsideFailed", "DropAsideDone", "DropAsideFailed",
                     "TransferUnderWay", "BackupUnderWay", "BackupMade", "BackupFailed", "BackupProven", "ProofFailed",
-                    "BackupTimeReached", "DeletionReport", "DiskSizes"),
+                    "BackupTimeReached", "DeletionReport", "DiskSizes", "MirrorReport", "MigrationReport"),
             Duration.ofDays(7),
             byWriter(all(), INPUT_BYTES));
 

@@ -115,6 +115,20 @@ class GuestAddressIT {
     }
 
     @Test
+    void theTargetOfALiveMigrationGetsItsAddressOnlyWhenItHasArrived() throws Exception {
+        Machine one = machine("one");
+        one.startGuard();
+        Path arrived = folder.resolve("arrived");
+        assertThat(armed(one, LONG_WD).start(new StartOrder("web", 1, FIRST, List.of("sleep", "600"),
+                Map.of(StartOrder.ADDRESS_AFTER, arrived.toString()), folder, folder.resolve("web.log"), MOVES)).isGiven()).isTrue();
+        assertThat(networks.has("one", ADDRESS)).isFalse();
+
+        Files.createFile(arrived);
+
+        one.await("the address", () -> networks.has("one", ADDRESS));
+    }
+
+    @Test
     void aGuardThatIsFedKeepsTheAddressAndPutsItBack() throws Exception {
         Machine one = machine("one");
         one.startGuard();

@@ -13,54 +13,41 @@ import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.AccountLookup;
 import dev.holdfast.host.process.GuestSecrets;
 import dev.holdfast.host.process.NativeCalls;
-import dev.holdfast.qemu.command.Likeness;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What a guest's specification comes to on this node: the program that the guard starts.
- *
- * @param likeness of a virtual machine; null for others, or if it is not known
- * @param memory that a virtual machine goes on with; null for none
- */
-record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
+/** What a guest's specification comes to on this node: the program that the guard starts. */
+final class GuestProgram {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuestProgram.class);
+
+    private GuestProgram() {}
 
     /**
      * @throws InvalidGuestSpec if a placeholder has no value here, or this node does not know its account
      * @throws Lack if this node lacks something that another may have
      * @throws IOException if what it needs in its volume is missing or cannot be made
      */
-    static GuestProgram of(StartGuest order, NodeFacts node) throws IOException {
+    static StartOrder of(StartGuest order, NodeFacts node) throws IOException {
         Files.createDirectories(node.logs());
         Lookups lookups = Lookups.fresh();
         new StartCheck(order.spec(), node.placeholders().apply(order), node, lookups).now();
         return order.spec().machine() == null
-                ? new GuestProgram(process(order, node, lookups), null, null)
+                ? process(order, node, lookups)
                 : machine(order, node, lookups);
-    }
-
-    /** The guard did not confirm its start. Never fails, because the guest may be running all the same. */
-    void close() {
-        try {
-            if (memory != null) {
-                memory.close();
-            }
-        } catch (IOException failed) {
-            LOG.warn("Cannot close the saved memory of a virtual machine: {}", failed.getMessage());
-        }
     }
 
     private static StartOrder process(StartGuest order, NodeFacts node, Lookups lookups) throws IOException {
@@ -77,28 +64,41 @@ record GuestProgram(StartOrder order, Likeness likeness, InputStream memory) {
         return start(order, node, spec.commandWith(values), environment).as(account, spec.limits());
     }
 
-    private static GuestProgram machine(StartGuest order, NodeFacts node, Lookups lookups) throws IOException {
+    private static StartOrder machine(StartGuest order, NodeFacts node, Lookups lookups) throws IOException {
         GuestSpec spec = order.spec();
         Placeholders values = node.placeholders().apply(order);
         Path live = node.volumes().live(spec.storageName());
         MachineSockets sockets = MachineSockets.of(node.run(), spec.name());
+        if (order.incoming() == null) {
+            awaitVolume(sockets);
+        }
         MachineProgram machine =
                 MachineProgram.of(spec, live, values.address(), sockets, node.machineId(), lookups, order.generationId());
         if (machine.account() != null) {
             letIn(machine.account(), live, order.newVolume());
             letIn(machine.account(), sockets.folder(), true);
         }
-        Map<String, String> environment = new GuestSecrets().environment(spec.environmentWith(values));
+        Map<String, String> environment = new HashMap<>(new GuestSecrets().environment(spec.environmentWith(values)));
         machine.missingDiscs().stream().filter(disc -> !disc.equals(MachineDisk.NO_DISC)).forEach(disc -> sayEmptyDrive(spec, node, disc));
-        // Last of all: it is gone from here on, whatever becomes of the start.
-        InputStream memory = node.moves().take(order, machine.likeness(), node.volumes()).orElse(null);
-        List<String> command =
-                memory == null ? machine.command() : MachineProgram.awaitingMemory(machine.command(), sockets);
-        return new GuestProgram(
-                start(order, node, command, environment)
-                        .as(machine.account(), spec.limits())
-                        .with(machine.taps()),
-                machine.likeness(), memory);
+        List<String> command = machine.command();
+        if (order.incoming() != null) {
+            command = MachineProgram.awaitingMemory(command, sockets);
+            environment.put(StartOrder.ADDRESS_AFTER, sockets.arrived().toString());
+        }
+        return start(order, node, command, environment).as(machine.account(), spec.limits()).with(machine.taps());
+    }
+
+    /** A late write of a live migration that has ended must not land below a machine. */
+    private static void awaitVolume(MachineSockets sockets) throws IOException {
+        for (int looks = 0; looks < 100; looks++) {
+            try (Closeable free = sockets.lockVolume()) {
+                if (free != null) {
+                    return;
+                }
+            }
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
+        throw new IOException("a live migration still writes to its volume");
     }
 
     /** In the node's log, and in that of the guest. */

@@ -17,16 +17,15 @@ import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.messaging.ReportWriter;
-import dev.holdfast.qemu.command.Likeness;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.recovery.machine.MachineRun;
 import dev.holdfast.recovery.probe.PresentProbe;
 import dev.holdfast.recovery.probe.ProbeLoop;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,8 +72,6 @@ final class GuestWorker implements AutoCloseable {
     private Long answered;
     /** Whether the last news of the probe was an answer or a refusal. */
     private boolean alive;
-    /** Of the virtual machine that runs; null if another process of this service started it. */
-    private Likeness likeness;
 
     GuestWorker(
             String guest,
@@ -159,12 +156,12 @@ final class GuestWorker implements AutoCloseable {
             notStarted(order, true, older.get());
             return;
         }
-        Optional<String> taken = AddressCheck.refusal(order.spec(), node);
+        Optional<String> taken = order.incoming() == null ? AddressCheck.refusal(order.spec(), node) : Optional.empty();
         if (taken.isPresent()) {
             notStarted(order, false, taken.get());
             return;
         }
-        GuestProgram start;
+        StartOrder start;
         try {
             start = GuestProgram.of(order, node);
         } catch (InvalidGuestSpec invalid) {
@@ -174,11 +171,9 @@ final class GuestWorker implements AutoCloseable {
             unready(order, true, "nothing was started: " + lack.getMessage());
             return;
         }
-        switch (guard.start(start.order())) {
-            case Answer.Given<ProcessIdentity> given ->
-                started(order, given.value().pid(), start.likeness(), start.memory());
+        switch (guard.start(start)) {
+            case Answer.Given<ProcessIdentity> given -> started(order, given.value().pid());
             case Answer.Refused<ProcessIdentity> refused -> {
-                start.close();
                 if (refused.reason() == Refusal.INVALID) {
                     unready(order, false, refused.detail());
                 } else {
@@ -188,10 +183,21 @@ final class GuestWorker implements AutoCloseable {
         }
     }
 
-    private void started(StartGuest order, long pid, Likeness like, InputStream memory) {
-        program = StartedProgram.of(order, node, memory);
-        likeness = like;
-        reports.accept(duty.started(order, pid));
+    private void started(StartGuest order, long pid) {
+        program = StartedProgram.of(order, node);
+        GuestReport report = duty.started(order, pid);
+        if (program.runs().isDone()) {
+            runs(order, report);
+        } else {
+            program.runs().thenRun(() -> unlessClosed(() -> runs(order, report)));
+        }
+    }
+
+    private void runs(StartGuest order, GuestReport started) {
+        if (duty.present() != order) {
+            return;
+        }
+        reports.accept(started);
         PresentProbe probe = new PresentProbe(
                 order.spec(), node.placeholders().apply(order), MachineSockets.of(node.run(), guest),
                 () -> node.known().apply(guest));
@@ -261,17 +267,11 @@ final class GuestWorker implements AutoCloseable {
 
     private void stopIt(StopGuest order, StartGuest present) {
         endProbing();
-        boolean takesMemory = program instanceof MachineRun machine
-                && node.moves().save(order, present, likeness, machine, node.known());
         Answer<Exit> ended = program.end(present.spec().stopGrace(), grace -> guard.stop(guest, order.epoch(), grace));
         Refusal refusal = ended.refusal().orElse(null);
         if (ended instanceof Answer.Refused<Exit> refused && !GuestRunner.provesDeath(refusal)) {
             runner.stopAnswered(order, refusal, refused.detail());
             return;
-        }
-        if (takesMemory) {
-            // Before anybody hears that it is: then it is looked for.
-            node.moves().saved(guest);
         }
         Exit exit = ended instanceof Answer.Given<Exit> given ? given.value() : null;
         runner.stopAnswered(order, refusal, order.reason() + ", " + program.ending(exit));
@@ -373,7 +373,7 @@ final class GuestWorker implements AutoCloseable {
         @Override
         public void adopt(StartGuest order, long pid) {
             LOG.info("Taking over running guest {} (epoch {})", guest, order.epoch());
-            started(order, pid, null, null);
+            started(order, pid);
         }
 
         @Override

@@ -23,7 +23,6 @@ import java.util.function.Supplier;
  * @param placeholders what stands for what in the commands of a guest that is started here
  * @param known a guest as the log shows it by now, with the specification in force; empty before that was read here
  * @param nodes all nodes as the log shows them by now
- * @param moves how the memory of virtual machines gets to other nodes
  * @param armed whether the guard is armed for this incarnation, which it is only while the lease is held
  */
 public record NodeFacts(
@@ -37,13 +36,12 @@ public record NodeFacts(
         Function<StartGuest, Placeholders> placeholders,
         Function<String, Optional<GuestState>> known,
         Supplier<Collection<NodeState>> nodes,
-        MemoryMoves moves,
         BooleanSupplier armed) {
 
     /** The same node, which starts guests only while that holds too. */
     NodeFacts onlyWhile(BooleanSupplier open) {
         return new NodeFacts(
-                node, incarnation, machine, volumes, run, machineId, logs, placeholders, known, nodes, moves,
+                node, incarnation, machine, volumes, run, machineId, logs, placeholders, known, nodes,
                 () -> open.getAsBoolean() && armed.getAsBoolean());
     }
 

@@ -51,7 +51,6 @@ public final class RecoveryService implements AutoCloseable {
     private static final Duration BEYOND_GRACE = Duration.ofSeconds(30);
 
     private static final Duration LOOK = Duration.ofMillis(50);
-    private static final long TIDY_SECONDS = 10;
     private static final long SAMPLE_SECONDS = 20;
 
     private final NodeFacts node;
@@ -74,8 +73,8 @@ public final class RecoveryService implements AutoCloseable {
     /** Apart from the loop, which must never wait for a disk. */
     private final ExecutorService claims = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("actions").factory());
     /** Not the thread of the loop: while a disk hangs the guard must go on hearing from that one. */
-    private final ScheduledExecutorService tidying =
-            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("old-memories").daemon().factory());
+    private final ScheduledExecutorService sampling =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("usage").daemon().factory());
 
     /**
      * @param clock the node's witness clock, for the reports
@@ -113,13 +112,10 @@ public final class RecoveryService implements AutoCloseable {
      *     orders are read from the oldest that is kept
      */
     public void begin(long from) {
-        node.moves().begin();
         consumer.assign(List.of(COMMANDS));
         consumer.seek(COMMANDS, from);
         loop.begin();
-        tidying.scheduleWithFixedDelay(() -> actions.sampleUsage(guard), SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
-        tidying.scheduleWithFixedDelay(
-                () -> node.moves().tidy(node.known()), TIDY_SECONDS, TIDY_SECONDS, TimeUnit.SECONDS);
+        sampling.scheduleWithFixedDelay(() -> actions.sampleUsage(guard), SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
 
     private void read() {
@@ -136,8 +132,6 @@ public final class RecoveryService implements AutoCloseable {
                     claims.execute(() -> begin(action, message.origin().offset()));
                 } else if (mine) {
                     carryOut((GuestOrder) message.body());
-                } else if (message.body() instanceof StartGuest elsewhere) {
-                    node.moves().startsElsewhere(elsewhere.guest());
                 }
             }
             case Received.Removal removal -> { }
@@ -218,7 +212,7 @@ public final class RecoveryService implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
-        tidying.shutdownNow();
+        sampling.shutdownNow();
         claims.shutdownNow();
         viewers.close();
         workers.values().forEach(GuestWorker::close);

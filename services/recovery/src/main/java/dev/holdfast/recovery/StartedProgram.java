@@ -5,9 +5,9 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.recovery.machine.MachineRun;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The program of a guest that runs: how it is asked to end, and what its end means. */
@@ -43,16 +43,17 @@ public interface StartedProgram extends AutoCloseable {
     @Override
     void close();
 
-    /**
-     * The one of the guest that was started so.
-     *
-     * @param memory that a virtual machine waits for; null for none
-     */
-    static StartedProgram of(StartGuest start, NodeFacts node, InputStream memory) {
+    /** Done once it runs here. The target of a live migration waits for its source first. */
+    default CompletableFuture<Void> runs() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** The one of the guest that was started so. */
+    static StartedProgram of(StartGuest start, NodeFacts node) {
         MachineSockets sockets = MachineSockets.of(node.run(), start.guest());
         return start.spec().machine() == null
                 ? new Plain()
-                : new MachineRun(start.guest(), sockets, memory, new LastWrites(start, sockets, node.volumes()));
+                : new MachineRun(start.guest(), sockets, start.incoming() != null, new LastWrites(start, sockets, node.volumes()));
     }
 
     /** One that takes SIGTERM as the wish that it is. */

@@ -32,7 +32,6 @@ final class CheckedNode {
                 start -> new Placeholders("db", volume, "127.0.0.1", 9000, "b", 1, "/bin/sh", "lib", allowedPrograms),
                 _ -> Optional.empty(),
                 nodes,
-                null,
                 () -> true);
     }
 

@@ -12,7 +12,6 @@ import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.messaging.RecordDecoder;
-import dev.holdfast.qemu.monitor.MemoryFolder;
 import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.DataInputStream;
@@ -67,9 +66,8 @@ class RecoveryServiceTest {
     }
 
     private NodeFacts node() {
-        MemoryMoves moves = new MemoryMoves(new MemoryFolder(folder.resolve("memories")), (node, label, bytes) -> Optional.empty());
         return new NodeFacts(
-                "a", LIFE, folder, null, folder, "machine", folder, start -> null, guest -> Optional.empty(), List::of, moves, () -> true);
+                "a", LIFE, folder, null, folder, "machine", folder, start -> null, guest -> Optional.empty(), List::of, () -> true);
     }
 
     /** A guard that says yes to everything. */

@@ -61,7 +61,7 @@ class VolumeAgeTest {
                 null, copies, List.of(), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false, Replication.NONE);
         NodeFacts node = new NodeFacts(
                 "a", LIFE, Path.of("/"), new PromotedVolumes(7, newest), Path.of("/"), "machine", Path.of("/"), start -> null,
-                guest -> Optional.of(known), List::of, null, () -> true);
+                guest -> Optional.of(known), List::of, () -> true);
         return new VolumeAge(node, Duration.ZERO).refusal(order);
     }
 

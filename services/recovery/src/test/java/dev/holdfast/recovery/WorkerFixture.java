@@ -84,7 +84,6 @@ abstract class WorkerFixture {
                         "db", "/", "127.0.0.1", service.getLocalPort(), "a", start.epoch(), "java", "lib", null),
                 guest -> Optional.empty(),
                 List::of,
-                null,
                 () -> armed);
         running = new RunningGuests(alive, all -> {});
         thread = Executors.newSingleThreadExecutor();

@@ -2,7 +2,6 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.ReplicateFinal;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.storage.volume.Pause;
@@ -32,17 +31,15 @@ final class LastIncrement {
     private final VolumeDriver driver;
     private final Supplier<Duration> clock;
     private final SnapshotSender sender;
-    private final LastMemory memory;
     private final Consumer<ReplicaReport> reports;
 
     LastIncrement(
-            Owner owner, VolumeDriver driver, Supplier<Duration> clock, SnapshotSender sender, LastMemory memory,
+            Owner owner, VolumeDriver driver, Supplier<Duration> clock, SnapshotSender sender,
             Consumer<ReplicaReport> reports) {
         this.owner = owner;
         this.driver = driver;
         this.clock = clock;
         this.sender = sender;
-        this.memory = memory;
         this.reports = reports;
     }
 
@@ -53,7 +50,7 @@ final class LastIncrement {
      * @param heard the newest start that this incarnation was told; null for none
      */
     static String refusal(ReplicateFinal order, StartGuest heard, boolean mayRun) {
-        if (heard != null && heard.epoch() != order.epoch()) {
+        if (heard != null && heard.epoch() > order.epoch()) {
             return "its newest start here is of epoch " + heard.epoch() + ", not " + order.epoch();
         }
         return mayRun ? "it may still run here" : null;
@@ -78,22 +75,11 @@ final class LastIncrement {
                     notTaken(order, "it was started meanwhile");
                 // Whoever moves a guest is to lose nothing by it: it stays with the files that no copy holds.
                 case SnapshotOutcome.Taken taken when taken.leftOut() != null -> notTaken(order, taken.leftOut());
-                case SnapshotOutcome.Taken taken -> {
-                    if (heard != null && heard.spec().machine() != null) {
-                        // Before the disks: once they have arrived, the machine may be started there at any moment.
-                        memory.send(order, taken.snapshot().snapshot(), memoryLimit(heard.spec()));
-                    }
-                    send(order, taken.snapshot().snapshot());
-                }
+                case SnapshotOutcome.Taken taken -> send(order, taken.snapshot().snapshot());
             }
         } catch (IOException unreadable) {
             notTaken(order, unreadable.getMessage());
         }
-    }
-
-    /** The machine stands still for it: twice what it may have taken to save it while it ran. */
-    private static Duration memoryLimit(GuestSpec spec) {
-        return spec.stopGrace().dividedBy(4);
     }
 
     private SnapshotOutcome take(ReplicateFinal order, boolean machine) throws IOException {

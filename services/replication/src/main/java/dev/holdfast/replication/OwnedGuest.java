@@ -5,6 +5,7 @@ import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.replication.OwnedProcess.State;
+import dev.holdfast.replication.mirror.RunSnapshots;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
@@ -13,10 +14,13 @@ import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * whenever a person asks for one, each offered to every target. One snapshot at a time: nothing is taken while another
  * is.
  */
-final class OwnedGuest implements AutoCloseable {
+final class OwnedGuest implements AutoCloseable, RunSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedGuest.class);
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -57,6 +61,8 @@ final class OwnedGuest implements AutoCloseable {
         private static final Turn LOOK = new Turn(false, null);
     }
 
+    private record Request(String node, boolean isLast, CompletableFuture<Snapshot> taken) {}
+
     private final StartGuest start;
     private final Owner owner;
     private final OwnedProcess process;
@@ -67,6 +73,11 @@ final class OwnedGuest implements AutoCloseable {
     private final Runnable retention;
     private final Map<String, TargetFeed> targets = new LinkedHashMap<>();
     private final Deque<String> asked = new ArrayDeque<>();
+    /** Those of the mirror that wait for the next snapshot, and those that the one under way answers. */
+    private final List<Request> requests = new ArrayList<>();
+    private final List<Request> served = new ArrayList<>();
+    private volatile Listener listener = _ -> { };
+    private boolean suspended;
     private SnapshotPlan plan;
     private boolean held;
     private boolean resumed;
@@ -99,6 +110,7 @@ final class OwnedGuest implements AutoCloseable {
         this.reports = reports;
         this.feeds = feeds;
         this.retention = retention;
+        this.suspended = start.incoming() != null;
         this.thread = Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
     }
 
@@ -138,7 +150,7 @@ final class OwnedGuest implements AutoCloseable {
     private boolean awaitRunning() throws InterruptedException {
         long looks = 0;
         while (!closedWithin(start.spec().machine() == null || ++looks > QUICK_LOOKS ? LOOK : QUICK_LOOK)) {
-            if (process.state() == State.RUN) {
+            if (!isSuspended() && process.state() == State.RUN) {
                 trackDisks();
                 process.takeUp();
                 beginPlan();
@@ -178,7 +190,7 @@ final class OwnedGuest implements AutoCloseable {
     private synchronized Turn awaitTurn() throws InterruptedException {
         Turn turn = turn();
         if (turn == Turn.LOOK && !closed) {
-            long rest = held ? LONGEST_WAIT.toMillis() : plan.due().minus(clock.get()).toMillis() + 1;
+            long rest = held || suspended ? LONGEST_WAIT.toMillis() : plan.due().minus(clock.get()).toMillis() + 1;
             wait(Math.clamp(Math.max(rest, process.rest().toMillis() + 1), 1, LONGEST_WAIT.toMillis()));
             turn = turn();
         }
@@ -186,8 +198,17 @@ final class OwnedGuest implements AutoCloseable {
     }
 
     private Turn turn() {
+        if (suspended) {
+            return Turn.LOOK;
+        }
         if (!asked.isEmpty()) {
             return new Turn(true, asked.peek());
+        }
+        if (!requests.isEmpty()) {
+            served.addAll(requests);
+            requests.clear();
+            suspended = served.stream().anyMatch(Request::isLast);
+            return Turn.DUE;
         }
         Duration now = clock.get();
         if (held || !resumed && (plan.due().compareTo(now) > 0 || process.rest().isPositive())) {
@@ -204,8 +225,10 @@ final class OwnedGuest implements AutoCloseable {
         Pause pause = paused ? process.pause() : process.withoutPause();
         SnapshotOutcome outcome;
         try {
+            long sequence = driver.nextSequence(volume(), start.epoch());
+            listener.before(sequence);
             outcome = driver.snapshot(new SnapshotRequest(
-                    volume(), start.epoch(), driver.nextSequence(volume(), start.epoch()), owner.node(), owner.incarnation(), clock, pause,
+                    volume(), start.epoch(), sequence, owner.node(), owner.incarnation(), clock, pause,
                     paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null));
         } catch (IOException | RuntimeException unreadable) {
             // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
@@ -245,6 +268,15 @@ final class OwnedGuest implements AutoCloseable {
         if (!held || command != null) {
             targets.values().forEach(target -> target.offer(snapshot, command != null));
         }
+        for (Request request : served) {
+            Optional.ofNullable(targets.get(request.node())).ifPresent(target -> target.offer(snapshot, true));
+            if (problem != null && problem.startsWith(ReplicaReport.SnapshotTaken.NOT_COPIED)) {
+                request.taken().completeExceptionally(new IOException(problem));
+            } else {
+                request.taken().complete(snapshot);
+            }
+        }
+        served.clear();
     }
 
     private Duration next() {
@@ -254,9 +286,51 @@ final class OwnedGuest implements AutoCloseable {
     private synchronized void dropped(Duration pause, String reason, String command) {
         LOG.warn("snapshot of {} dropped: {}", start.guest(), reason);
         asked.remove(command);
+        served.forEach(request -> request.taken().completeExceptionally(new IOException("its snapshot was dropped: " + reason)));
+        served.clear();
         reports.accept(new ReplicaReport.SnapshotDropped(
                 start.guest(), owner.node(), owner.incarnation(), start.epoch(), pause.toMillis(), reason, next(),
                 command));
+    }
+
+    @Override
+    public void listen(Listener next) {
+        listener = next;
+    }
+
+    @Override
+    public synchronized CompletableFuture<Snapshot> take(String node, boolean isLast) {
+        requests.add(new Request(node, isLast, new CompletableFuture<>()));
+        notifyAll();
+        return requests.getLast().taken();
+    }
+
+    @Override
+    public synchronized void resume() {
+        requests.removeIf(Request::isLast);
+        if (suspended) {
+            suspended = false;
+            notifyAll();
+        }
+    }
+
+    private synchronized boolean isSuspended() {
+        return suspended;
+    }
+
+    @Override
+    public synchronized Optional<Snapshot> arrived(String node) {
+        return Optional.ofNullable(targets.get(node)).map(TargetFeed::newestArrived);
+    }
+
+    @Override
+    public synchronized int failures(String node) {
+        return Optional.ofNullable(targets.get(node)).map(target -> target.status().failures()).orElse(0);
+    }
+
+    @Override
+    public synchronized boolean isDropped(String node, Snapshot snapshot) {
+        return !targets.containsKey(node) || targets.get(node).hasDropped(snapshot);
     }
 
     long epoch() {

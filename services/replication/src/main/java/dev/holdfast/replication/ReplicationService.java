@@ -25,9 +25,11 @@ import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.replication.mirror.MirrorNode;
+import dev.holdfast.replication.mirror.Mirrors;
+import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transfer.InFlightReceives;
-import dev.holdfast.replication.transfer.MemoryTaker;
 import dev.holdfast.replication.transfer.ReceiveEvent;
 import dev.holdfast.replication.transfer.ReplicaServer;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -72,7 +74,7 @@ public final class ReplicationService implements AutoCloseable {
 
     private static final int MOST_POLLS = 20;
     private static final Duration UNDER_WAY = Duration.ofSeconds(30);
-    private static final Duration DELETE_AGAIN = Duration.ofSeconds(15);
+    private static final Duration AGAIN = Duration.ofSeconds(15);
 
     private final Owner owner;
     private final String node;
@@ -83,7 +85,7 @@ public final class ReplicationService implements AutoCloseable {
     private final InFlightReceives receives = new InFlightReceives();
     private final VolumeOrders orders;
     private final SnapshotSender sender;
-    private final MemoryTaker memories;
+    private final Mirrors mirrors;
     private final Supplier<List<String>> others;
     private final LastIncrement lastIncrement;
     private final ReportWriter<ReplicaReport> reports;
@@ -116,8 +118,7 @@ public final class ReplicationService implements AutoCloseable {
      * @param stallLimit by {@link Stall}
      * @param floors this machine's replica floors
      * @param sender sends to the other nodes
-     * @param memory sends what machines leave behind that move
-     * @param memories takes what machines bring that move to this node
+     * @param peers for mirrors and live migrations
      * @param others the other nodes of the cluster: the targets of a guest that names none; asked again and again
      * @param clock the node's witness clock
      * @param placeholders what stands for what in the commands of a guest that is started here
@@ -132,8 +133,7 @@ public final class ReplicationService implements AutoCloseable {
             VolumeDriver driver,
             ReplicaFloors floors,
             SnapshotSender sender,
-            LastMemory memory,
-            MemoryTaker memories,
+            Peers peers,
             Supplier<List<String>> others,
             TopicWriter<ReplicaReport> reports,
             Supplier<Duration> clock,
@@ -150,9 +150,7 @@ public final class ReplicationService implements AutoCloseable {
         this.guard = guard;
         this.driver = driver;
         this.floors = floors;
-        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives);
         this.sender = sender;
-        this.memories = memories;
         this.reports = new ReportWriter<>(reports, ReplicaReport::guest, "replica-reports");
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.clock = clock;
@@ -160,7 +158,9 @@ public final class ReplicationService implements AutoCloseable {
         this.known = known;
         this.kept = new KeptSnapshots(known, clock);
         this.carried = report -> reports.carries(report);
-        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, memory, this.reports::file);
+        this.mirrors = new Mirrors(new MirrorNode(driver, () -> guard.runFolder(), peers, known, this.reports::file, carried, clock));
+        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives, mirrors);
+        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, this.reports::file);
         this.consumer = consumer;
         this.reader = new TopicReader(consumer, decoder);
         this.others = others;
@@ -197,7 +197,7 @@ public final class ReplicationService implements AutoCloseable {
         List.of(ORDERS, STARTS).forEach(topic -> consumer.seek(topic, from.get(topic.topic())));
         server = ReplicaServer.start(
                 new ReplicaServer.Config(listen, node, incarnation, stallLimit, admission), driver, floors, receives,
-                Optional.of(memories), this::onReceive);
+                mirrors, this::onReceive);
         loop.begin();
         Thread.ofVirtual().name("found-branches").start(branches::tellAll);
     }
@@ -246,6 +246,7 @@ public final class ReplicationService implements AutoCloseable {
         reports.file(new ReplicaReport.Replicated(
                 stored.hello().guest(), node, incarnation, stored.snapshot().snapshot(), stored.bytes(), stored.took(),
                 stored.base().orElse(null)));
+        mirrors.stored(stored.hello(), stored.snapshot().snapshot());
         try {
             worker(stored.hello().volume()).execute(() -> standBy(stored.hello().volume()));
         } catch (RejectedExecutionException closed) {
@@ -292,7 +293,7 @@ public final class ReplicationService implements AutoCloseable {
                 worker(volumeOf(start)).execute(() -> own(start));
             }
             case PromoteReplica promote -> inTurn(promote, () -> reports.file(orders.promote(promote)));
-            case SetAside aside -> inTurn(aside, () -> reports.file(orders.setAside(aside)));
+            case SetAside aside -> inTurn(aside, () -> setAside(aside, null));
             case ReplicateFinal last -> inTurn(last, () -> replicateFinal(last));
             case ReplicateNow now -> inTurn(now, () -> replicateNow(now));
             case HoldReplication hold -> {
@@ -324,14 +325,31 @@ public final class ReplicationService implements AutoCloseable {
         if (report.failure() == null || !report.failure().equals(lastFailure)) {
             reports.file(report);
         }
-        ExecutorService worker = worker(order.storageName());
         if (report.failure() != null) {
-            CompletableFuture.delayedExecutor(DELETE_AGAIN.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
-                if (!worker.isShutdown()) {
-                    worker.execute(() -> delete(order, report.failure()));
-                }
-            });
+            later(order, () -> delete(order, report.failure()));
         }
+    }
+
+    /** The log asks once, and no machine migrates here before it is done. So it is tried for as long as the log waits for it. */
+    private void setAside(SetAside order, ReplicaReport last) {
+        ReplicaReport report = orders.setAside(order);
+        if (!report.equals(last)) {
+            reports.file(report);
+        }
+        if (report instanceof ReplicaReport.SetAsideFailed) {
+            later(order, () -> known.apply(order.guest())
+                    .filter(guest -> (incarnation + "/" + order.epoch()).equals(guest.asideAsked().get(node)))
+                    .ifPresent(_ -> setAside(order, report)));
+        }
+    }
+
+    private void later(VolumeOrder order, Runnable work) {
+        ExecutorService worker = worker(order.storageName());
+        CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+            if (!worker.isShutdown()) {
+                worker.execute(work);
+            }
+        });
     }
 
     private void inTurn(GuestOrder order, Runnable work) {
@@ -373,6 +391,7 @@ public final class ReplicationService implements AutoCloseable {
         }
         owned.put(volume, now);
         if (start.spec().machine() != null) {
+            mirrors.own(start, now, () -> placeholders.apply(start).address(), () -> run.state() == OwnedProcess.State.RUN);
             growths.put(start.guest(), new DiskGrowth(
                     start, driver.livePath(volume), MachineSockets.of(guard.runFolder(), start.guest()).copies(),
                     () -> run.state() == OwnedProcess.State.RUN, this::fileIfCarried));
@@ -417,6 +436,15 @@ public final class ReplicationService implements AutoCloseable {
         }
     }
 
+    /** The node stops in order: returns once the machines that are mirrored here do without it. */
+    public void leave() {
+        try {
+            mirrors.leave();
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** How the copies of each guest that runs here stand, in the order of their names. */
     public List<CopyStatus> copies() {
         return owned.values().stream()
@@ -450,6 +478,7 @@ public final class ReplicationService implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        mirrors.close();
         closeServer();
         owned.values().forEach(OwnedGuest::close);
         workers.values().forEach(ExecutorService::shutdown);

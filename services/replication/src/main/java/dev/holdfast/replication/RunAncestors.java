@@ -3,6 +3,7 @@ package dev.holdfast.replication;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.Ancestor;
+import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
@@ -31,12 +32,14 @@ final class RunAncestors {
             byVolume.put(volume, new Beginning(start.epoch(), Ancestor.ofNewVolume(start.epoch())));
             return;
         }
+        // With its mirror, it holds all that any snapshot of that run does.
+        boolean isComplete = new MirrorStore(driver, volume).wasApplied(start.epoch());
         Stream.concat(driver.snapshots(volume).stream(), driver.replicas(volume).stream())
                 .map(StoredSnapshot::snapshot)
                 .max(Snapshot.NEWEST_LAST)
                 .filter(newest -> newest.epoch() < start.epoch())
                 .ifPresent(newest -> byVolume.put(volume, new Beginning(
-                        start.epoch(), new Ancestor(newest.epoch(), newest.sequence()))));
+                        start.epoch(), new Ancestor(newest.epoch(), isComplete ? Long.MAX_VALUE : newest.sequence()))));
     }
 
     /** Empty if it is not known, as in a process that did not see the start under that epoch. */

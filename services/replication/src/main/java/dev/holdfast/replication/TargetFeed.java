@@ -165,4 +165,14 @@ final class TargetFeed implements AutoCloseable {
     void awaitEnd(Duration atMost) throws InterruptedException {
         thread.join(atMost);
     }
+
+    /** The newest one that the target has confirmed; null for none. */
+    synchronized Snapshot newestArrived() {
+        return arrived;
+    }
+
+    /** Whether neither that snapshot nor a later one has arrived, and none is to be sent. */
+    synchronized boolean hasDropped(Snapshot snapshot) {
+        return pending == null && (arrived == null || !arrived.isAtLeast(snapshot));
+    }
 }

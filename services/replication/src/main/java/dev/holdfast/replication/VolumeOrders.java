@@ -1,15 +1,22 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.DeleteVolume;
 import dev.holdfast.core.event.GuestEvent.DropAside;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.SetAside;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.replication.mirror.Mirrors;
+import dev.holdfast.storage.mirror.MirrorStore;
+import dev.holdfast.storage.promotion.Discard;
 import dev.holdfast.storage.promotion.Erasure;
+import dev.holdfast.storage.promotion.MirrorPromotion;
 import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.promotion.ReceiveKill;
 import dev.holdfast.storage.promotion.ReplicaFloors;
@@ -32,6 +39,7 @@ final class VolumeOrders {
     private final VolumeDriver driver;
     private final ReplicaFloors floors;
     private final ReceiveKill receives;
+    private final Mirrors mirrors;
 
     VolumeOrders(
             String node,
@@ -39,7 +47,9 @@ final class VolumeOrders {
             GuardClient guard,
             VolumeDriver driver,
             ReplicaFloors floors,
-            ReceiveKill receives) {
+            ReceiveKill receives,
+            Mirrors mirrors) {
+        this.mirrors = mirrors;
         this.node = node;
         this.incarnation = incarnation;
         this.guard = guard;
@@ -50,9 +60,12 @@ final class VolumeOrders {
 
     /** ReplicaPromoted or PromoteFailed. */
     ReplicaReport promote(PromoteReplica order) {
-        Promotion promotion = new Promotion(driver, gate(order.guest(), Long.MAX_VALUE));
-        Promotion.Outcome outcome = promotion.run(new Promotion.Command(
-                order.storageName(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum())));
+        VolumeGate gate = gate(order, Long.MAX_VALUE);
+        Promotion.Command command =
+                new Promotion.Command(order.storageName(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum()));
+        Promotion.Outcome outcome = order.mirror() == null
+                ? new Promotion(driver, gate).run(command)
+                : new MirrorPromotion(new MirrorStore(driver, order.storageName()), gate).run(command, order.mirror());
         return switch (outcome) {
             case Promotion.Outcome.Promoted promoted -> new ReplicaReport.ReplicaPromoted(
                     order.guest(), node, incarnation, order.epoch(), promoted.snapshot().snapshot());
@@ -63,7 +76,19 @@ final class VolumeOrders {
 
     /** SetAsideDone or SetAsideFailed. */
     ReplicaReport setAside(SetAside order) {
-        Supersession supersession = new Supersession(driver, gate(order.guest(), Long.MAX_VALUE));
+        MirrorStore store = new MirrorStore(driver, order.storageName());
+        VolumeGate gate = gate(order, Long.MAX_VALUE);
+        try {
+            if (VolumeRule.isBeforeMigration(order, store.lastMigration())) {
+                throw new IOException("the volume here is of a later live migration");
+            }
+            if (order.surplus() > 0 && order.surplus() == store.lastMigration()) {
+                new Discard(store, gate).run(new ReplicaFloor(order.epoch(), ReplicaFloor.Purpose.SET_ASIDE, order.incarnation()));
+            }
+        } catch (IOException failed) {
+            return new ReplicaReport.SetAsideFailed(order.guest(), node, incarnation, order.epoch(), Failure.describe(failed));
+        }
+        Supersession supersession = new Supersession(driver, gate);
         Supersession.Outcome outcome = supersession.run(new Supersession.Command(
                 order.storageName(), order.epoch(), order.incarnation(),
                 order.promoted() == null ? "" : order.promoted()));
@@ -89,9 +114,10 @@ final class VolumeOrders {
 
     /** A guest of that name that was started after the order is a later one, with a volume of its own. */
     ReplicaReport.DeletionReport delete(DeleteVolume order) {
-        Erasure erasure = new Erasure(driver, gate(order.guest(), order.epoch()));
+        Erasure erasure = new Erasure(driver, gate(order, order.epoch()));
         try {
             boolean found = erasure.run(order.storageName(), order.epoch(), order.incarnation());
+            new MirrorStore(driver, order.storageName()).deleteBelow(order.epoch());
             return new ReplicaReport.DeletionReport(order.guest(), node, incarnation, order.epoch(), found, null);
         } catch (IOException | RuntimeException failed) {
             String reason = Failure.describe(failed);
@@ -100,8 +126,9 @@ final class VolumeOrders {
         }
     }
 
-    private VolumeGate gate(String guest, long beforeEpoch) {
-        return new VolumeGate(incarnation, floors, receives, _ -> userOf(guest, beforeEpoch), Steps.NONE);
+    private VolumeGate gate(GuestEvent.VolumeOrder order, long beforeEpoch) {
+        ReceiveKill writers = (volume, within) -> receives.killAll(volume, within) && mirrors.endBefore(volume, order.epoch(), within);
+        return new VolumeGate(incarnation, floors, writers, _ -> userOf(order.guest(), beforeEpoch), Steps.NONE);
     }
 
     /** The guard knows every process of a guest; if it does not say, somebody may be using the volume. */

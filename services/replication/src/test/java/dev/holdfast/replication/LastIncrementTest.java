@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.event.GuestEvent.ReplicateFinal;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.message.ReplicaReport;
@@ -36,7 +35,6 @@ class LastIncrementTest {
 
     private Store store;
     private LastIncrement increment;
-    private final List<String> memories = new ArrayList<>();
     private final List<Snapshot> sent = new ArrayList<>();
     private final List<ReplicaReport> reports = new ArrayList<>();
     private final Deque<Boolean> runs = new ArrayDeque<>(List.of(false, false));
@@ -53,9 +51,8 @@ class LastIncrementTest {
             sent.add(snapshot);
             return new SnapshotSender.Sent.Arrived(1);
         };
-        LastMemory memory = (order, last, within) -> memories.add(last.id() + " before " + sent.size() + " copies");
         increment = new LastIncrement(
-                new Owner("a", NOW), store.driver, () -> Duration.ofSeconds(9), sender, memory, reports::add);
+                new Owner("a", NOW), store.driver, () -> Duration.ofSeconds(9), sender, reports::add);
     }
 
     @Test
@@ -104,18 +101,6 @@ class LastIncrementTest {
         carryOut(4, start(4));
 
         refusedWith("it was started meanwhile");
-    }
-
-    /** Once the disks have arrived the machine may be started there at any moment. */
-    @Test
-    void theMemoryOfAMachineGoesAheadOfTheDisksThatItBelongsTo() throws Exception {
-        carryOut(4, start(4, MachineSpec.builder()
-                .set(MachineSpec::memoryBytes, 1L << 30)
-                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
-                .set(MachineSpec::agent, true)
-                .build()));
-
-        assertThat(memories).containsExactly(sent.getFirst().id() + " before 0 copies");
     }
 
     /** Until all nodes run this release, a name that is not UTF-8 is in no copy. */

@@ -12,9 +12,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.messaging.RecordDecoder;
-import dev.holdfast.qemu.monitor.MemoryFolder;
 import dev.holdfast.replication.transfer.Admission;
-import dev.holdfast.replication.transfer.MemoryTaker;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.Store;
 import java.net.InetAddress;
@@ -118,7 +116,7 @@ class ReplicationServiceTest {
         return new ReplicationService(
                 new Owner("a", new Incarnation(1, 1)), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Admission.ANYONE, Duration.ofSeconds(5), null, store.driver, store.floors, null, null,
-                new MemoryTaker(new MemoryFolder(folder.resolve("memories")), () -> null), () -> List.of("b", "c"),
+                () -> List.of("b", "c"),
                 null, () -> Duration.ZERO,
                 start -> null, guest -> Optional.ofNullable(specified.get(guest)).map(ReplicationServiceTest::guest), consumer,
                 new RecordDecoder(Codecs.derivingIds()));

@@ -41,7 +41,6 @@ class StorageNameTest {
                 target.driver,
                 target.floors,
                 new InFlightReceives(),
-                Optional.empty(),
                 events::add)) {
             SnapshotSender sender = new RoutedSender(
                     "a",

@@ -82,6 +82,9 @@ final class FailoverCommand extends Verb {
             description = "The guest, as in 'demo': builtin, postgres, vm or vm-postgres. Default: ${DEFAULT-VALUE}")
     private String guest;
 
+    @Option(names = "--synchronous", description = "Mirror the virtual machine, as in 'demo'.")
+    private boolean synchronous;
+
     @Option(names = "--storage", paramLabel = "KIND", defaultValue = "directory",
             description = "The storage, as in 'demo': directory or zfs. Default: ${DEFAULT-VALUE}")
     private String storage;
@@ -132,7 +135,7 @@ final class FailoverCommand extends Verb {
         }
         DemoSettings settings =
                 new DemoSettings(Pull.parse("owner"), How.KILL, profile, interval, DemoSettings.storageNamed(storage),
-                        false, Optional.empty(), DemoGuest.installed(guest));
+                        false, Optional.empty(), guest());
         GivenData.of(spec())
                 .map(folder -> RehearsalRoom.in(folder.resolve(profile), settings, narrator))
                 .orElseGet(() -> RehearsalRoom.temporary(settings, narrator))
@@ -167,13 +170,18 @@ final class FailoverCommand extends Verb {
         }
     }
 
+    private DemoGuest guest() {
+        return synchronous ? DemoGuest.installed(guest).synchronous() : DemoGuest.installed(guest);
+    }
+
     private Plan plan() {
         List<Scenario> scenarios = new ArrayList<>();
         for (String profile : profiles) {
             for (String pull : pulls) {
                 for (How how : hows) {
                     fencings.forEach(fencing -> scenarios.add(
-                            new Scenario(profile, pull, how.name().toLowerCase(Locale.ROOT), guest, storage, fencing)));
+                            new Scenario(profile, pull, how.name().toLowerCase(Locale.ROOT),
+                                    synchronous ? guest + " synchronous" : guest, storage, fencing)));
                 }
             }
         }
@@ -192,7 +200,7 @@ final class FailoverCommand extends Verb {
         require(!fencings.contains(Scenario.POWER) || Bmcs.areInstalled(), "--fencing power " + Bmcs.INSTALL);
         DemoSettings.checkInterval(interval);
         DemoSettings.storageNamed(storage);
-        DemoGuest.installed(guest);
+        guest();
         require(idleTime.compareTo(Duration.ofSeconds(1)) >= 0, "--idle-time: must be 1s or more");
     }
 

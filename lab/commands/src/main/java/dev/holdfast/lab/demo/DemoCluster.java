@@ -133,7 +133,8 @@ public final class DemoCluster implements AutoCloseable {
 
     private boolean replicatedSince(Moment since) {
         Set<String> on = guestOn();
-        return on.size() == 1 && others(on.iterator().next()).stream().allMatch(node -> log.replicaOn(node)
+        return on.size() == 1 && (!isSynchronous() || state().flatMap(GuestState::completeMirror).isPresent())
+                && others(on.iterator().next()).stream().allMatch(node -> log.replicaOn(node)
                 .filter(snapshot -> on.contains(snapshot.owner()))
                 .filter(snapshot -> snapshot.takenAt().compareTo(since.witness()) > 0)
                 .isPresent());
@@ -166,7 +167,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     /** Waits until every replica of every topic is in sync, and every node could decide at once. */
-    void awaitWhole() {
+    public void awaitWhole() {
         String[] missing = {""};
         if (!Waiting.until(() -> (missing[0] = notWhole()).isEmpty(), WHOLE_WITHIN, BETWEEN_LOOKS)) {
             throw Failure.failed("the cluster has not fully recovered after " + WHOLE_WITHIN.toSeconds() + " s: " + missing[0]);
@@ -217,7 +218,11 @@ public final class DemoCluster implements AutoCloseable {
                 .orElseThrow(() -> Failure.failed(guest.name() + " does not answer"));
     }
 
-    private Optional<GuestState> state() {
+    boolean isSynchronous() {
+        return state().filter(state -> state.spec().replication().isSynchronous()).isPresent();
+    }
+
+    public Optional<GuestState> state() {
         return present().map(state -> state.guests().get(guest.name()));
     }
 
@@ -269,7 +274,7 @@ public final class DemoCluster implements AutoCloseable {
         }
     }
 
-    private Operator operator(String why) {
+    public Operator operator(String why) {
         return new Operator(access, Host.userAndName(), why, OPERATOR_PATIENCE);
     }
 
@@ -311,12 +316,12 @@ public final class DemoCluster implements AutoCloseable {
         return narrator;
     }
 
-    DemoGuest guest() {
+    public DemoGuest guest() {
         return guest;
     }
 
     /** Where the guests say when they run: outside all node folders. */
-    Path evidence() {
+    public Path evidence() {
         return cluster.folder().root().resolve("evidence");
     }
 

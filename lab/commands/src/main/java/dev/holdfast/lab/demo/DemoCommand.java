@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast demo --profile fast --runs 3 -o json   three runs, one JSON line each",
             "  ./holdfast demo --storage zfs --interval 2s       use ZFS pools; the failed node keeps the lost rows",
             "  ./holdfast demo --guest postgres                  use this machine's PostgreSQL",
-            "  ./holdfast demo --guest vm                        use a small virtual machine",
+            "  ./holdfast demo --guest vm --synchronous          use a small virtual machine, and lose no row",
             "  ./holdfast demo --keep --data /var/tmp/demo       leave the cluster running afterwards",
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -57,6 +57,9 @@ public final class DemoCommand extends Verb implements TopCommand {
                     + "installed PostgreSQL. vm: a small virtual machine on the installed QEMU. vm-postgres: a "
                     + "virtual machine with PostgreSQL in it. Default: ${DEFAULT-VALUE}")
     private String guest;
+
+    @Option(names = "--synchronous", description = "Mirror each write of the virtual machine. A lost row fails the run.")
+    private boolean synchronous;
 
     @Option(
             names = "--pull",
@@ -193,7 +196,7 @@ public final class DemoCommand extends Verb implements TopCommand {
                 "--pull '" + pull + "': must be owner, worst, or one of the nodes a, b and c");
         return new DemoSettings(
                 whom, how, profile, interval, DemoSettings.storageNamed(storage),
-                secure, Optional.ofNullable(limit), DemoGuest.installed(guest));
+                secure, Optional.ofNullable(limit), synchronous ? DemoGuest.installed(guest).synchronous() : DemoGuest.installed(guest));
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -294,6 +294,9 @@ public final class Rehearsal {
                 evidence.runs() == 0 ? 1 : evidence.unreadableLines(), falseFencings,
                 replay.mismatches() + replay.faults().size());
         List<String> faults = findings.faults();
+        if (findings.rowsLost() > 0 && cluster.isSynchronous()) {
+            faults.add(findings.rowsLost() + " rows lost although the guest was mirrored");
+        }
         if (rows.isEmpty()) {
             faults.add("the rows could not be checked");
         }
@@ -301,7 +304,7 @@ public final class Rehearsal {
                 number, victim, settings.how(), roles, settings.profile(), settings.storageName(), settings.interval(),
                 settings.limitInForce().toMillis(), observed.suspectedMs(), observed.fencedMs(), observed.promotedMs(),
                 observed.startedMs(), observed.answeredMs(), evidenceFromMs(observed.phases(), settings),
-                observed.outageMs(), snapshot.map(promoted -> -pulledAt.millisTo(promoted.takenAt())).orElse(null),
+                observed.outageMs(), snapshot.map(promoted -> cluster.isSynchronous() ? 0 : -pulledAt.millisTo(promoted.takenAt())).orElse(null),
                 snapshot.flatMap(cluster.log()::pauseOf).orElse(null),
                 rows.map(LoadReport::rowsAcknowledged).orElse(load.rowsAcknowledged()),
                 rows.map(LoadReport::rowsLost).orElse(null), doubleRuns, falseFencings,

@@ -43,6 +43,11 @@ public interface DemoGuest {
     /** What {@code --guest} calls it. */
     String kind();
 
+    /** The same guest with a mirror. */
+    default DemoGuest synchronous() {
+        throw Failure.badInput("--synchronous needs --guest vm or --guest vm-postgres");
+    }
+
     /** Its name in the cluster. */
     String name();
 

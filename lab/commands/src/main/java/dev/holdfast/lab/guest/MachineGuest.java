@@ -25,9 +25,20 @@ final class MachineGuest implements DemoGuest {
 
     private static final String DISK = "system.raw";
     private final MachineInside inside;
+    private final ReplicationPolicy.Mode mode;
 
     MachineGuest(MachineInside inside) {
+        this(inside, ReplicationPolicy.Mode.SNAPSHOTS);
+    }
+
+    private MachineGuest(MachineInside inside, ReplicationPolicy.Mode mode) {
         this.inside = inside;
+        this.mode = mode;
+    }
+
+    @Override
+    public DemoGuest synchronous() {
+        return new MachineGuest(inside, ReplicationPolicy.Mode.SYNCHRONOUS);
     }
 
     @Override
@@ -88,6 +99,7 @@ final class MachineGuest implements DemoGuest {
                 .set(GuestSpec::port, port())
                 .set(GuestSpec::probe, inside.content().probe())
                 .set(GuestSpec::replication, usual.toBuilder()
+                        .set(ReplicationPolicy::mode, mode)
                         .set(ReplicationPolicy::interval, interval)
                         .set(ReplicationPolicy::keepTargets, usual.keep())
                         .build())

@@ -1,12 +1,16 @@
 package dev.holdfast.lab.guest;
 
 import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.qemu.monitor.MigrationMonitor;
+import dev.holdfast.qemu.monitor.MonitorDialog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,15 +74,44 @@ final class MachineWitness {
                 if (Files.readString(each.resolve("comm")).strip().equals(process)
                         && !Files.readString(each.resolve("cmdline"), StandardCharsets.ISO_8859_1).isEmpty()) {
                     boolean first = !known.containsKey(pid);
+                    if (first && isWaiting(each)) {
+                        continue;
+                    }
                     if (first) {
                         known.put(pid, origin(each));
                     }
-                    write(first ? "start" : "alive", pid);
+                    // The source of a live migration is paused while it ends.
+                    if (first || Files.notExists(sockets(each).handedOver()) || runs(each)) {
+                        write(first ? "start" : "alive", pid);
+                    }
                 }
             } catch (IOException | UncheckedIOException ended) {
                 // Between the list and this.
             }
         }
+    }
+
+    /** The target of a live migration counts from its first instruction, by QEMU's own word. */
+    private static boolean isWaiting(Path process) throws IOException {
+        return arguments(process).contains("-incoming") && !runs(process);
+    }
+
+    private static boolean runs(Path process) throws IOException {
+        try (MonitorDialog qemu = new MonitorDialog(sockets(process).people(), Duration.ofSeconds(1))) {
+            return new MigrationMonitor(qemu).status().equals("running");
+        }
+    }
+
+    private static MachineSockets sockets(Path process) throws IOException {
+        List<String> arguments = arguments(process);
+        if (!arguments.contains("-vnc")) {
+            throw new IOException("it has ended");
+        }
+        return new MachineSockets(Path.of(arguments.get(arguments.indexOf("-vnc") + 1).substring("unix:".length())).getParent());
+    }
+
+    private static List<String> arguments(Path process) throws IOException {
+        return List.of(Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1).split("\0"));
     }
 
     /** What the guard has put into its environment. */

@@ -35,4 +35,11 @@ public final class AnswersInTime extends Invariant {
                     + ", may run on " + guest.runners());
         }
     }
+
+    @Override
+    public void volume(VolumeChange change) {
+        if (change instanceof VolumeChange.WritesHeld) {
+            fail("the writes of " + change.guest() + " on " + change.node() + " wait for a mirror that has ended");
+        }
+    }
 }

@@ -103,7 +103,8 @@ public final class EvidenceSuffices extends Invariant {
             case GuestEvent.RunnerDischarged gone -> discharged(gone);
             case GuestEvent.RunnerFound found -> of(found.guest()).add(found.runner());
             case GuestEvent.StartGuest start -> {
-                require(of(start.guest()).isEmpty(), start.summary() + " beside " + of(start.guest()));
+                require(of(start.guest()).equals(start.incoming() == null ? Set.of() : Set.of(start.incoming())),
+                        start.summary() + " beside " + of(start.guest()));
                 of(start.guest()).add(new Runner(start.node(), start.incarnation(), start.epoch()));
             }
             case GuestEvent.PromoteReplica promote ->

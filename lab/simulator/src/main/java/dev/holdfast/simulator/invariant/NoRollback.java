@@ -44,7 +44,7 @@ public final class NoRollback extends Invariant {
             case VolumeChange.Received received -> require(
                     ordered.getOrDefault(key(received), 0L) <= received.sourceEpoch(),
                     received + ": epoch " + ordered.get(key(received)) + " has the volume there already");
-            case VolumeChange.Opened opened -> { }
+            case VolumeChange.Opened _, VolumeChange.WritesHeld _ -> { }
         }
     }
 

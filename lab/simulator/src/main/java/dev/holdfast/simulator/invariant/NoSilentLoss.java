@@ -79,7 +79,7 @@ public final class NoSilentLoss extends Invariant {
             }
             case VolumeChange.Receiving receiving -> { }
             case VolumeChange.Received received -> { }
-            case VolumeChange.SetAside aside -> { }
+            case VolumeChange.SetAside _, VolumeChange.WritesHeld _ -> { }
         }
     }
 }

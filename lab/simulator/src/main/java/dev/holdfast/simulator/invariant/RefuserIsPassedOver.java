@@ -45,7 +45,7 @@ public final class RefuserIsPassedOver extends Invariant {
     private void judge(GuestEvent.PromoteReplica promote, ClusterState state) {
         Set<String> refused = refusers.getOrDefault(promote.guest(), Set.of());
         GuestState guest = state.guests().get(promote.guest());
-        if (!refused.contains(promote.node()) || guest == null || guest.move() != null) {
+        if (!refused.contains(promote.node()) || guest == null || guest.move() != null || promote.mirror() != null) {
             return;
         }
         guest.replicas().forEach((node, replica) -> {

@@ -41,4 +41,7 @@ public sealed interface VolumeChange {
      * @param holdsNewest whether it holds everything that the guest ever wrote anywhere
      */
     record Opened(String guest, String node, long epoch, boolean holdsNewest, String detail) implements VolumeChange {}
+
+    /** A machine's writes still wait, after its node has read that its mirror has ended. */
+    record WritesHeld(String guest, String node) implements VolumeChange {}
 }

@@ -6,9 +6,12 @@ import static dev.holdfast.simulator.fault.Fault.BMC_SILENT;
 import static dev.holdfast.simulator.fault.Fault.FENCE_COMMAND;
 import static dev.holdfast.simulator.fault.Fault.LEVEL_CHANGED;
 import static dev.holdfast.simulator.fault.Fault.LOG_GAP;
+import static dev.holdfast.simulator.fault.Fault.MIGRATION;
 import static dev.holdfast.simulator.fault.Fault.ORDER_RE_READ;
 import static dev.holdfast.simulator.fault.Fault.OUTLET_TOUCHED;
+import static dev.holdfast.simulator.fault.Fault.PAIR_CUT;
 import static dev.holdfast.simulator.fault.Fault.PDU_CONFUSED;
+import static dev.holdfast.simulator.fault.Fault.PEER_CUT;
 import static dev.holdfast.simulator.fault.Fault.POWER_LOSS;
 import static dev.holdfast.simulator.fault.Fault.SLOW_LOG;
 import static dev.holdfast.simulator.fault.Fault.STALL;
@@ -115,7 +118,31 @@ public enum Mutation {
     TRUST_KEPT("trust-kept", "a level stays trusted when its settings change",
             PowerMutations::trustKept, LEVEL_CHANGED, BMC_SILENT),
     ON_BESIDE_OFF("on-beside-off", "a node is switched on while an agent may still switch it off",
-            PowerMutations::onBesideOff, AGENT_LATE, FENCE_COMMAND);
+            PowerMutations::onBesideOff, AGENT_LATE, FENCE_COMMAND),
+    WRITE_NOT_AWAITED("write-not-awaited", "a write is acknowledged before its mirror has it",
+            MirrorMutations.with(Parts.Slip.WRITE_NOT_AWAITED), MIGRATION, PEER_CUT, POWER_LOSS),
+    ALONE_BEFORE_RECORD("alone-before-record", "a machine goes on without its mirror before the log has recorded that",
+            MirrorMutations.with(Parts.Slip.ALONE_BEFORE_RECORD), MIGRATION, PAIR_CUT, CUT_OFF),
+    SYNC_BEFORE_SNAPSHOT("sync-before-snapshot", "a mirror counts as in sync before it has the snapshot that its writes build on",
+            MirrorMutations.with(Parts.Slip.SYNC_BEFORE_SNAPSHOT), MIGRATION, REPLICATION_LAGS, POWER_LOSS),
+    GENERATION_NOT_COMPARED("generation-not-compared", "a promotion replays any write log",
+            MirrorMutations.with(Parts.Slip.GENERATION_NOT_COMPARED), MIGRATION, POWER_LOSS),
+    MIRROR_RECONNECTS("mirror-reconnects", "a mirror goes on after its connection has lost writes",
+            MirrorMutations.with(Parts.Slip.MIRROR_RECONNECTS), MIGRATION, PEER_CUT, POWER_LOSS),
+    STARTED_BEFORE_REPLAY("started-before-replay", "a promotion is reported before the write log is replayed",
+            MirrorMutations.with(Parts.Slip.STARTED_BEFORE_REPLAY), MIGRATION, POWER_LOSS),
+    PROOF_OUTLIVES_RUN("proof-outlives-run", "a mirror stays in sync when its machine is started again",
+            MirrorMutations::proofOutlivesRun, MIGRATION, GUEST_CRASH, POWER_LOSS, CUT_OUT),
+    MIRROR_OUTLIVES_FLOOR("mirror-outlives-floor", "a mirror takes a late write after its volume has changed hands",
+            MirrorMutations.with(Parts.Slip.MIRROR_OUTLIVES_FLOOR), MIGRATION, POWER_LOSS),
+    RELEASE_ASKS_QEMU("release-asks-qemu", "a node asks QEMU before it releases the writes for which QEMU waits",
+            MirrorMutations.with(Parts.Slip.RELEASE_ASKS_QEMU), MIGRATION, POWER_LOSS),
+    RUNS_BESIDE_SOURCE("runs-beside-source", "the target of a live migration runs before its source has ended",
+            MirrorMutations.with(Parts.Slip.RUNS_BESIDE_SOURCE), MIGRATION, PEER_CUT),
+    CANCELLED_UNASKED("cancelled-unasked", "the log ends a live migration without the word of its source",
+            MirrorMutations::cancelledUnasked, MIGRATION, CONSUMER_LAG, POWER_LOSS),
+    SOURCE_LEFT_BEHIND("source-left-behind", "the source of a live migration does not get what the target writes",
+            MirrorMutations.with(Parts.Slip.SOURCE_LEFT_BEHIND), MIGRATION, POWER_LOSS);
 
     private final String id;
     private final String sentence;

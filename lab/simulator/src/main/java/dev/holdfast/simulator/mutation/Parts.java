@@ -123,4 +123,15 @@ public class Parts {
     public boolean filesReplicaFloor(ReplicaFloor asked) {
         return true;
     }
+
+    /** A mistake in the simulated mirror or live migration. {@link Mutation} says what each is. */
+    public enum Slip {
+        WRITE_NOT_AWAITED, ALONE_BEFORE_RECORD, SYNC_BEFORE_SNAPSHOT, GENERATION_NOT_COMPARED, MIRROR_RECONNECTS, STARTED_BEFORE_REPLAY,
+        MIRROR_OUTLIVES_FLOOR, RELEASE_ASKS_QEMU, RUNS_BESIDE_SOURCE, SOURCE_LEFT_BEHIND
+    }
+
+    /** Whether nodes make it. */
+    public boolean slips(Slip slip) {
+        return false;
+    }
 }

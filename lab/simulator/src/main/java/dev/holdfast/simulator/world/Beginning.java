@@ -10,7 +10,7 @@ final class Beginning {
     private Beginning() {}
 
     static void declare(World world, String guest, Chance chance) {
-        GuestSpec spec = Setup.guest(guest, chance);
+        GuestSpec spec = world.hasMachines ? Setup.machine(guest, chance) : Setup.guest(guest, chance);
         world.log.write(world.log.specs, guest, new GuestSpecChange(
                 "declare-" + guest + "-" + world.log.specs.end(), "somebody", "simulated", Instant.EPOCH, spec));
     }

@@ -28,6 +28,7 @@ public final class GuestProcesses {
         private final StartGuest order;
         private Run process;
         private boolean ending;
+        private boolean waits;
 
         private Entry(StartGuest order) {
             this.order = order;
@@ -115,11 +116,32 @@ public final class GuestProcesses {
         }
         StartGuest order = entry.order;
         entry.process = new Run(order.guest(), machine.name, by, order.epoch());
-        world.started(entry.process, machine);
+        entry.waits = order.incoming() != null;
+        machine.disk.volume(order.guest()).relay = null;
+        machine.disk.volume(order.guest()).isPaused = true;
+        if (!entry.waits) {
+            world.started(entry.process, machine);
+        }
         guard.in(world.chance.millis(1, 4), () -> answer.given(null));
         if (fails || world.brokenUntil.getOrDefault(order.guest(), 0L) > world.now()) {
             guard.in(world.chance.millis(1, 200), () -> crash(order.guest(), entry));
         }
+    }
+
+    /** Whether it is the target of a live migration that has not run yet. */
+    boolean waits(String guest) {
+        return table.containsKey(guest) && table.get(guest).waits;
+    }
+
+    /** Lets such a target run; false if it is ending. */
+    public boolean resume(String guest) {
+        Entry entry = table.get(guest);
+        if (entry.ending || !entry.waits) {
+            return false;
+        }
+        entry.waits = false;
+        world.started(entry.process, machine);
+        return true;
     }
 
     void stop(String guest, long epoch, Answer answer) {

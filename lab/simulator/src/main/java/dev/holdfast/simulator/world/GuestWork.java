@@ -156,7 +156,19 @@ final class GuestWork {
     }
 
     private void started(StartGuest order, long pid) {
-        life.guestReports.file(duty.started(order, pid));
+        reportOnceRunning(order, duty.started(order, pid));
+    }
+
+    private void reportOnceRunning(StartGuest order, GuestReport started) {
+        GuardProcess guard = life.machine.guard;
+        if (order.incoming() != null && (guard == null || !guard.guests().runs(guest, order.epoch()))) {
+            return;
+        }
+        if (order.incoming() != null && guard.guests().waits(guest)) {
+            life.in(LOOK_AGAIN, () -> reportOnceRunning(order, started));
+            return;
+        }
+        life.guestReports.file(started);
         probe(order);
     }
 

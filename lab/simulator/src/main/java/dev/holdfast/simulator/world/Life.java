@@ -266,7 +266,7 @@ public final class Life extends Services {
     void reportReadiness() {
         if (world.reportsReadiness) {
             Map<String, String> lacks = machine.lacks.stream().collect(Collectors.toMap(guest -> guest, _ -> "has no bridge br1"));
-            guestReports.file(new ReadinessReport(machine.name, incarnation, machine.clock.witness(), 0, lacks));
+            guestReports.file(new ReadinessReport(machine.name, incarnation, machine.clock.witness(), world.hasMachines ? 64L << 30 : 0, lacks));
         }
     }
 

@@ -33,7 +33,7 @@ public final class Requests {
 
     /** Somebody asks for something. */
     void command(Chance chance, Machine machine) {
-        String guest = chance.of(guests);
+        String guest = someGuest(chance);
         switch (chance.below(24)) {
             case 0, 1, 2 -> ask(new OperatorCommand.Switchover(guest, chance.oneIn(2) ? machine.name : null));
             case 3 -> ask(new OperatorCommand.RequestStop(guest));
@@ -127,5 +127,9 @@ public final class Requests {
     private void write(ClusterSettings made) {
         world.note(() -> "somebody asks for " + made.summary() + ", lease + wd " + made.timing().leaseAndWd());
         world.log.write(world.log.settings, "cluster", made);
+    }
+
+    String someGuest(Chance chance) {
+        return chance.of(guests);
     }
 }

@@ -2,6 +2,8 @@ package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
@@ -82,6 +84,20 @@ final class Setup {
                 .set(GuestSpec::replication, ReplicationPolicy.DEFAULT.with(ReplicationPolicy::interval, Duration.ofSeconds(2)))
                 .set(GuestSpec::maxDataLoss, maxDataLoss)
                 .set(GuestSpec::nodes, NodeRules.ANY.with(NodeRules::leaveUnfitPool, !chance.oneIn(4)))
+                .build();
+    }
+
+    /** Two of three are mirrored. */
+    static GuestSpec machine(String name, Chance chance) {
+        GuestSpec plain = guest(name, chance);
+        return plain.toBuilder()
+                .set(GuestSpec::command, List.of())
+                .set(GuestSpec::machine, MachineSpec.builder()
+                        .set(MachineSpec::memoryBytes, 1L << 30)
+                        .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                        .build())
+                .set(GuestSpec::replication, plain.replication().with(
+                        ReplicationPolicy::mode, chance.oneIn(3) ? ReplicationPolicy.Mode.SNAPSHOTS : ReplicationPolicy.Mode.SYNCHRONOUS))
                 .build();
     }
 }

@@ -107,6 +107,7 @@ public final class Simulation {
             world.machines.add(new Machine(world, name, bare));
         }
         world.reportsReadiness = order.seed() % 8 != 0;
+        world.hasMachines = order.faults().contains(Fault.MIGRATION) && order.seed() % 2 == 1;
         this.coldStarts = new ColdStarts(world);
         this.strikes = new Strikes(world, guests, coldStarts);
         this.plan = List.copyOf(plan(new Chance(chance.seed()), timing));

@@ -45,6 +45,8 @@ public final class World {
 
     /** Whether heartbeats name the leading roles. No node hands one over when it is told to. */
     boolean namesRoles;
+    /** Whether guests are virtual machines, which migrate live and may be mirrored. */
+    boolean hasMachines;
     /** Whether nodes report which guests they can start. Without that, the rules are those during an upgrade. */
     boolean reportsReadiness = true;
     /** Guests that fail on every node, until then. */
@@ -187,6 +189,8 @@ public final class World {
         boolean holdsNewest = before == null || here.holds(before);
         invariants.volume(new VolumeChange.Opened(
                 run.guest(), run.node(), run.epoch(), holdsNewest, "it holds " + here + ", the newest are " + before));
+        volume.isPaused = false;
+        volume.twinOf = 0;
         wrote(run.guest(), machine);
         invariants.started(run, running());
     }
@@ -195,11 +199,20 @@ public final class World {
     public void wrote(String guest, Machine machine) {
         Volume volume = machine.disk.volume(guest);
         volume.live = (volume.live == null ? Content.EMPTY : volume.live).written();
-        newest.put(guest, volume.live);
+        if (volume.relay == null) {
+            newest.put(guest, volume.live);
+        } else {
+            volume.relay.accept(volume.live);
+        }
+    }
+
+    /** A mirrored machine sees that write done. */
+    public void acknowledged(String guest, Content write) {
+        newest.merge(guest, write, (before, _) -> before.holds(write) ? before : write);
     }
 
     void ended(Run run, Machine machine) {
-        if (running.remove(run) != null) {
+        if (running.remove(run) != null && !machine.disk.volume(run.guest()).isPaused) {
             wrote(run.guest(), machine);
         }
         note(() -> "dead: " + run);

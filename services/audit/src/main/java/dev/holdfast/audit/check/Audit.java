@@ -30,6 +30,7 @@ public final class Audit {
     private final OperatorSignatures signatures;
     private final NodeSignatures nodes;
     private final Holders holders = new Holders();
+    private final MirrorProofs mirrors = new MirrorProofs();
     private final Map<String, Long> offsets = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private byte[] before;
@@ -225,6 +226,7 @@ public final class Audit {
         if (holdersKnown) {
             holders.take(decided.decision().event())
                     .ifPresent(second -> bad(decided.entry(), "lets a guest run twice: " + second));
+            mirrors.take(decided.decision()).ifPresent(unproven -> bad(decided.entry(), unproven));
         }
     }
 
@@ -240,6 +242,7 @@ public final class Audit {
                 }
                 if (!holdersKnown) {
                     holders.reset(complete.state());
+                    mirrors.reset(complete.state());
                     holdersKnown = true;
                     notes.add("where guests run is known only from the checkpoint at entry " + part.entry());
                 }

@@ -27,6 +27,11 @@ final class Holders {
     /** Takes a decision, and says what is wrong if it lets a second one hold a guest. */
     Optional<String> take(Event event) {
         return switch (event) {
+            // The target of a live migration runs only once its source has ended (rule L2).
+            case GuestEvent.StartGuest start when start.incoming() != null && of(start.guest()).equals(Set.of(start.incoming().toString())) -> {
+                of(start.guest()).add(new Runner(start.node(), start.incarnation(), start.epoch()).toString());
+                yield Optional.empty();
+            }
             case GuestEvent.StartGuest start ->
                 added(start.guest(), new Runner(start.node(), start.incarnation(), start.epoch()), "is started on");
             case GuestEvent.RunnerFound found -> added(found.guest(), found.runner(), "is found on");

@@ -191,7 +191,7 @@ final class OpenOutage {
 
     private Loss loss(GuestState state, GuestRecovered event, Instant taken) {
         return new Loss(
-                event.dataLoss(), snapshot(), taken, state.spec().replication().interval(), state.spec().maxDataLoss());
+                event.dataLoss(), snapshot(), taken, state.spec().replication().interval(), state.spec().lossLimit());
     }
 
     /** A fence outweighs all; else what ended the runner, if that was no order of ours; else the order. */

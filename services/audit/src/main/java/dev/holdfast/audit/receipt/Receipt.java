@@ -2,14 +2,17 @@ package dev.holdfast.audit.receipt;
 
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An outage of a guest from its beginning to the first answer, with everything that led from one to the other. Durations
@@ -177,5 +180,13 @@ public record Receipt(
     /** Whether a decision of that number was taken for it. */
     public boolean holds(long decision) {
         return decisions.stream().anyMatch(line -> line.decision().sequence() == decision);
+    }
+
+    /** The record that proved the promoted mirror complete; empty if none was promoted. */
+    public Optional<Mirror> mirror() {
+        return decisions.reversed().stream()
+                .flatMap(line -> line.decision().event() instanceof GuestEvent.PromoteReplica order ? Stream.of(order) : Stream.empty())
+                .findFirst()
+                .map(GuestEvent.PromoteReplica::mirror);
     }
 }

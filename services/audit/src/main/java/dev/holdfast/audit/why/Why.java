@@ -10,6 +10,7 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
+import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.health.GuestFindings;
@@ -219,7 +220,7 @@ public final class Why {
         return event instanceof GuestEvent.ReplicateNow || event instanceof GuestEvent.SetAside
                 || event instanceof GuestEvent.DropAside || event instanceof GuestEvent.AsideDropped
                 || event instanceof GuestEvent.PerformAction || event instanceof StorageEvent.SnapshotNamed
-                || event instanceof StorageEvent.SnapshotReleased
+                || event instanceof StorageEvent.SnapshotReleased || event instanceof MirrorEvent.MirrorChanged
                 || event instanceof GuestEvent.HoldReplication || event instanceof BackupEvent
                 || event instanceof GuestEvent.DeleteVolume || event instanceof StorageEvent.DeletionAnswered;
     }

@@ -57,7 +57,9 @@ final class GuestShow extends Verb {
     private static List<String> about(ClusterAccess access, GuestState known) {
         List<String> lines = new ArrayList<>();
         OverviewReader.readCopies(access).recoveryPoint(known).ifPresent(age ->
-                lines.add("RPO now: the newest replica on another node is " + Span.of(age) + " old"));
+                lines.add(age.isZero() && known.completeMirror().isPresent()
+                        ? "RPO now: none, its " + known.mirror()
+                        : "RPO now: the newest replica on another node is " + Span.of(age) + " old"));
         if (known.spec().storedAs() != null) {
             lines.add("Its volumes and backups are kept under the name " + known.spec().storedAs());
         }

@@ -1,8 +1,12 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.guest.FollowedMove;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
@@ -18,17 +22,41 @@ final class GuestSwitchover extends GuestChange {
     @Option(names = "--to", paramLabel = "NODE", description = "Target node. Default: the best node that has a replica")
     private String to;
 
+    @Option(names = "--cold", description = "Shut a machine down and boot it there, instead of migrating it live.")
+    private boolean cold;
+
+    @Option(names = "--bandwidth", paramLabel = "SIZE", description = "Memory to send per second, for example 50MiB. Default: the node's limit")
+    private String bandwidth;
+
+    @Option(names = "--wait", description = "Show the progress until it has moved, and fail if it stays.")
+    private boolean waits;
+
+    @Option(names = "--cancel", description = "Give up the live migration that is under way.")
+    private boolean cancel;
+
     @Override
     protected void weigh(ClusterAccess access, String guest) {
-        costs().warn(access, Plan.of(request(guest)));
+        if (!cancel) {
+            costs().warn(access, Plan.of(request(guest)));
+        }
     }
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {
-        return operator.ask(request(guest));
+        if (cancel || !waits) {
+            return operator.ask(cancel ? new OperatorCommand.CancelMove(guest) : request(guest));
+        }
+        try (TransferProgress progress = new TransferProgress(screen())) {
+            return new FollowedMove(operator.access(), guest, progress).ask(operator, request(guest));
+        }
     }
 
     private OperatorCommand.Switchover request(String guest) {
-        return new OperatorCommand.Switchover(guest, to == null ? null : knownNode(to));
+        return new OperatorCommand.Switchover(guest, to == null ? null : knownNode(to), cold, bytesPerSecond());
+    }
+
+    private long bytesPerSecond() {
+        return bandwidth == null ? 0 : ByteSizeText.parse(bandwidth.replaceFirst("/s$", "")).filter(bytes -> bytes >= 1 << 20)
+                .orElseThrow(() -> Failure.badInput("--bandwidth '" + bandwidth + "' must be 1MiB or more, for example 50MiB"));
     }
 }

@@ -49,7 +49,7 @@ public record NodeFolder(Path root) {
         return root.resolve("volumes");
     }
 
-    /** What virtual machines leave and bring that move with their memory. */
+    /** Where earlier releases kept the memory of a machine that moved. */
     public Path memories() {
         return root.resolve("memories");
     }

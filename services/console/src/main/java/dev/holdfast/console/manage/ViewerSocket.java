@@ -137,7 +137,7 @@ final class ViewerSocket {
                 .map(Overview::state)
                 .flatMap(state -> Stream.ofNullable(state.guests().get(guest))
                         .filter(known -> !(known.phase() instanceof GuestPhase.Starting))
-                        .flatMap(known -> known.runners().stream())
+                        .flatMap(known -> known.runners().stream().filter(runner -> !known.isPassiveOn(runner.node())))
                         .filter(runner -> state.node(runner.node()).isLive())
                         .findFirst());
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.console.page;
 
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.overview.GuestLines;
@@ -28,6 +29,7 @@ public record GuestRow(
         List<Copy> copies,
         String copyTrouble,
         Duration loss,
+        String mirror,
         String lastOutage,
         BackupLine backup) {
 
@@ -57,6 +59,7 @@ public record GuestRow(
                 copies,
                 copyTrouble(guest, situation),
                 overview.recoveryPoint(guest).map(situation::counted).orElse(null),
+                overview.isMirrored(guest) ? guest.mirror().node() : null,
                 outage == null
                         ? ""
                         : Times.age(Objects.requireNonNullElse(
@@ -80,12 +83,15 @@ public record GuestRow(
         if (guest.replication().isPaused()) {
             return "paused";
         }
+        if (GuestFindings.lacksMirror(guest)) {
+            return "no mirror";
+        }
         return situation.hasCopyTrouble(guest.name()) ? "late" : "";
     }
 
     private static State state(GuestState guest, Situation situation) {
         if (answers(situation.overview(), guest)) {
-            return new State("ok", "answers", "answered");
+            return new State("ok", guest.openMigration().isPresent() ? "answers, migrating" : "answers", "answered");
         }
         boolean fails = situation.findings(guest.name()).stream()
                 .anyMatch(found -> found.area() == Finding.Area.GUEST && found.fails());

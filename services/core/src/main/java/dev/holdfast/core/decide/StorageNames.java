@@ -104,12 +104,13 @@ public final class StorageNames {
         return switch ((GuestEvent.VolumeOrder) event) {
             case GuestEvent.PromoteReplica e ->
                 new GuestEvent.PromoteReplica(
-                        e.guest(), e.epoch(), e.node(), e.incarnation(), e.minimum(), e.dataLoss(), volume);
+                        e.guest(), e.epoch(), e.node(), e.incarnation(), e.minimum(), e.dataLoss(), volume, e.mirror());
             case GuestEvent.ReplicateFinal e ->
                 new GuestEvent.ReplicateFinal(
                         e.guest(), e.epoch(), e.node(), e.incarnation(), e.target(), e.targetIncarnation(), volume);
             case GuestEvent.SetAside e ->
-                new GuestEvent.SetAside(e.guest(), e.epoch(), e.node(), e.incarnation(), e.promoted(), volume);
+                new GuestEvent.SetAside(
+                        e.guest(), e.epoch(), e.node(), e.incarnation(), e.promoted(), volume, e.surplus());
             case GuestEvent.DropAside e ->
                 new GuestEvent.DropAside(e.guest(), e.epoch(), e.node(), e.incarnation(), e.aside(), e.why(), volume);
             // The guest that has its name by now is a later one.

@@ -7,6 +7,7 @@ import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Move;
@@ -23,7 +24,7 @@ public sealed interface GuestEvent extends Event
                 GuestEvent.RunnerDischarged, GuestEvent.RunnerFound, GuestEvent.GuestAnswering, GuestEvent.GuestUnanswering,
                 GuestEvent.GuestRecovered, GuestEvent.GuestErrored, GuestEvent.ErrorCleared, GuestEvent.LossAccepted,
                 GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent, SupervisionEvent,
-                StorageEvent {
+                StorageEvent, MirrorEvent {
 
     String guest();
 
@@ -150,17 +151,19 @@ public sealed interface GuestEvent extends Event
      * @param dataLoss what is lost by it: the owner's last beat minus the snapshot; zero for none, null if unknown
      */
     record PromoteReplica(
-            String guest, long epoch, String node, Incarnation incarnation, Snapshot minimum, Duration dataLoss, String storedAs)
+            String guest, long epoch, String node, Incarnation incarnation, Snapshot minimum, Duration dataLoss, String storedAs,
+            Mirror mirror)
             implements VolumeOrder {
 
         public PromoteReplica(
                 String guest, long epoch, String node, Incarnation incarnation, Snapshot minimum, Duration dataLoss) {
-            this(guest, epoch, node, incarnation, minimum, dataLoss, null);
+            this(guest, epoch, node, incarnation, minimum, dataLoss, null, null);
         }
 
         @Override
         public String summary() {
-            return guest + ": promote replica on " + node + " under epoch " + epoch + ", at least " + minimum;
+            return guest + ": promote replica on " + node + " under epoch " + epoch + ", at least " + minimum
+                    + (mirror == null ? "" : ", with the mirror that decision " + mirror.decision() + " recorded as in sync");
         }
     }
 
@@ -188,12 +191,12 @@ public sealed interface GuestEvent extends Event
      * @param promoted id of the snapshot that was promoted elsewhere last: what the volume holds beyond it has
      *     diverged; null if none ever was
      */
-    record SetAside(String guest, long epoch, String node, Incarnation incarnation, String promoted, String storedAs)
+    record SetAside(String guest, long epoch, String node, Incarnation incarnation, String promoted, String storedAs, long surplus)
             implements VolumeOrder {
 
         public SetAside(
                 String guest, long epoch, String node, Incarnation incarnation, String promoted) {
-            this(guest, epoch, node, incarnation, promoted, null);
+            this(guest, epoch, node, incarnation, promoted, null, 0);
         }
 
         @Override
@@ -308,18 +311,19 @@ public sealed interface GuestEvent extends Event
      */
     record StartGuest(
             String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec,
-            VolumeReplacement replacement, String generationId)
+            VolumeReplacement replacement, String generationId, Runner incoming)
             implements GuestCommand {
 
         /** A start that replaces no volume. */
         public StartGuest(
                 String guest, long epoch, String node, Incarnation incarnation, boolean newVolume, GuestSpec spec) {
-            this(guest, epoch, node, incarnation, newVolume, spec, null, null);
+            this(guest, epoch, node, incarnation, newVolume, spec, null, null, null);
         }
 
         @Override
         public String summary() {
-            return guest + ": start on " + node + " under epoch " + epoch;
+            return guest + ": start on " + node + " under epoch " + epoch
+                    + (incoming == null ? "" : ", paused until " + incoming.node() + " hands it over");
         }
     }
 

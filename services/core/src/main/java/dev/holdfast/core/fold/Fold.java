@@ -55,7 +55,8 @@ public final class Fold {
                 FenceFold.afterSettings(withoutRemoved(state, applied.settings()).withSettings(applied.settings()));
             case ClusterEvent.SettingsRefused refused -> state;
             case ClusterEvent.ClusterFrozen frozen ->
-                state.withFrozen(new Frozen(frozen.reason(), LogTimer.startingAfter(state.logOffset())));
+                edited(state, state.guests().values(), guest -> guest.mirror() != null, MirrorFold::doubt)
+                        .withFrozen(new Frozen(frozen.reason(), LogTimer.startingAfter(state.logOffset())));
             case ClusterEvent.ClusterThawed thawed -> state.withFrozen(null);
             case ClusterEvent.DecisionsSuspended suspended -> state.withSuspended(true);
             case ClusterEvent.DecisionsResumed resumed -> state.withSuspended(false);
@@ -103,8 +104,8 @@ public final class Fold {
                 outageCancelled(state, node).withNode(node.with(Liveness.LIVE));
             case NodeEvent.NodeFenced fenced ->
                 fencedGuests(outageBegins(state, node), node, fenced.storedText()).withNode(node.with(Liveness.FENCED));
-            case NodeEvent.NodeDraining draining -> state.withNode(node.withDraining());
-            case NodeEvent.MaintenanceBegun begun -> state.withNode(node.withMaintenance(true));
+            case NodeEvent.NodeDraining draining -> triedAgain(state, node).withNode(node.withDraining());
+            case NodeEvent.MaintenanceBegun begun -> triedAgain(state, node).withNode(node.withMaintenance(true));
             case NodeEvent.MaintenanceEnded ended -> state.withNode(node.withMaintenance(false));
             case NodeEvent.NodeShuttingDown leaving -> state.withNode(node.withShutdown(leaving.policy()));
             case NodeEvent.PoolChanged changed ->
@@ -130,8 +131,13 @@ public final class Fold {
     }
 
     private static ClusterState outageBegins(ClusterState state, NodeState node) {
-        return edited(state, state.guestsOn(node.name()), guest -> guest.isWanted() && guest.outage() == null,
+        return edited(state, state.guestsOn(node.name()),
+                guest -> guest.isWanted() && guest.outage() == null && !guest.isPassiveOn(node.name()),
                 edit -> edit.outage = Outage.beginning(sinceLastBeat(node)));
+    }
+
+    private static ClusterState triedAgain(ClusterState state, NodeState node) {
+        return edited(state, state.guestsOn(node.name()), guest -> guest.migration() != null, MirrorFold::forgetFailure);
     }
 
     private static LogTimer sinceLastBeat(NodeState node) {

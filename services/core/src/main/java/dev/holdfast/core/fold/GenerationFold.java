@@ -9,7 +9,7 @@ import java.util.UUID;
 
 /**
  * When a machine gets a new generation id: whenever its next start may be from older data than it last saw. Only the
- * final snapshot of a stopped volume is known to hold all of it.
+ * final snapshot of a stopped volume, or a mirror in sync, is known to hold all of it.
  */
 final class GenerationFold {
     private GenerationFold() {}
@@ -23,8 +23,11 @@ final class GenerationFold {
 
     static void apply(ClusterState state, GuestEdit edit, GuestEvent event) {
         // Already at the order: its node may carry it out and never say so.
-        boolean goesBack = event instanceof GuestEvent.PromoteReplica && edit.finalSnapshot == null
-                || event instanceof GuestEvent.PromotionCompleted done && !isFinal(edit, done.snapshot());
+        boolean goesBack =
+                event instanceof GuestEvent.PromoteReplica order && edit.finalSnapshot == null && order.mirror() == null
+                        || event instanceof GuestEvent.PromotionCompleted done
+                                && !isFinal(edit, done.snapshot())
+                                && !state.guests().get(edit.name).isMirroredOn(done.node());
         if (goesBack) {
             renew(state, edit);
         }

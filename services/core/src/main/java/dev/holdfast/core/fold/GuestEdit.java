@@ -4,6 +4,8 @@ import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.Discharged;
@@ -50,6 +52,9 @@ public final class GuestEdit {
     VolumeReplacement replacement;
     String generationId;
     List<NamedSnapshot> snapshots;
+    Mirror mirror;
+    Migration migration;
+    Map<String, Long> surplus;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -78,6 +83,9 @@ public final class GuestEdit {
         replacement = from.replacement();
         generationId = from.generationId();
         snapshots = from.snapshots();
+        mirror = from.mirror();
+        migration = from.migration();
+        surplus = from.surplus();
     }
 
     public GuestState done() {
@@ -85,6 +93,6 @@ public final class GuestEdit {
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
                 replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement,
-                generationId, snapshots);
+                generationId, snapshots, mirror, migration, surplus);
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.core.fold;
 
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
@@ -21,6 +22,7 @@ import dev.holdfast.core.state.Sorted;
 import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Map;
 
 /** One guest event applied to the state. */
 final class GuestFold {
@@ -46,6 +48,10 @@ final class GuestFold {
             throw new IllegalStateException("no guest '" + event.guest() + "' to apply to: " + event.summary());
         }
         GuestEdit edit = guest.edit();
+        if (event instanceof GuestEvent.RunnerDischarged end && guest.isPassiveOn(end.runner().node())) {
+            forget(edit, end);
+            return state.withGuest(edit.done());
+        }
         SupervisionFold.apply(state, edit, event);
         GenerationFold.apply(state, edit, event);
         SnapshotFold.apply(state, edit, event);
@@ -84,6 +90,9 @@ final class GuestFold {
                     request(edit, RequestedState.IGNORED);
                 }
             }
+            case MirrorEvent e -> {
+                return MirrorFold.apply(state, edit, e);
+            }
             case GuestEvent.GuestRequested e -> request(edit, e.state());
             case GuestEvent.MoveBegun e -> {
                 edit.move = e.move();
@@ -103,6 +112,8 @@ final class GuestFold {
             case GuestEvent.PromoteReplica e -> {
                 edit.phase = new GuestPhase.Promoting(e.epoch(), e.node(), e.incarnation());
                 makeLive(edit, e.node());
+                // It may be older than they are.
+                edit.surplus = Map.of();
                 edit.waiting = null;
                 return state.withEpoch(e.epoch());
             }
@@ -149,7 +160,7 @@ final class GuestFold {
                 Runner runner = new Runner(e.node(), e.incarnation(), e.epoch());
                 edit.runners.add(runner);
                 makeLive(edit, e.node());
-                edit.phase = new GuestPhase.Starting(runner);
+                edit.phase = e.incoming() == null ? new GuestPhase.Starting(runner) : edit.phase;
                 edit.waiting = null;
                 if (edit.lastWriter == null) {
                     edit.lastWriter = new LastWriter(e.node(), e.incarnation(), e.epoch(), null, false);
@@ -164,7 +175,7 @@ final class GuestFold {
                             running.since().elapsed(state.nodes()), edit.spec.restart());
                     edit.phase = new GuestPhase.Stopping(running.runner(), e.failing());
                 }
-                if (edit.outage == null && edit.move != null) {
+                if (edit.outage == null && edit.move != null && !state.guests().get(e.guest()).isPassiveOn(e.node())) {
                     edit.outage = Outage.beginning(LogTimer.startingAfter(state.logOffset()));
                 }
             }
@@ -225,6 +236,7 @@ final class GuestFold {
                 if (!FoundBranch.isOfRestore(e.aside())) {
                     edit.liveCopies.remove(e.node());
                     edit.asideAsked = Sorted.without(edit.asideAsked, e.node());
+                    edit.surplus = Sorted.without(edit.surplus, e.node());
                 }
                 if (!e.aside().isEmpty()) {
                     edit.replication = edit.replication.withBranch(new Replication.Branch(
@@ -246,6 +258,9 @@ final class GuestFold {
             edit.asideAsked = Sorted.without(edit.asideAsked, node);
             edit.replication = edit.replication.withoutNode(node);
             SnapshotFold.withoutNode(edit, node);
+            if (guest.mirror() != null && node.equals(guest.mirror().node())) {
+                MirrorFold.distrust(edit, "its disk is gone");
+            }
             edit.supervision = edit.supervision.withLack(node, null);
             next = next.withGuest(edit.done());
         }
@@ -253,13 +268,15 @@ final class GuestFold {
     }
 
     /** From here on its volume there is not superseded, whatever was asked before. */
-    private static void makeLive(GuestEdit edit, String node) {
+    static void makeLive(GuestEdit edit, String node) {
+        edit.surplus = Sorted.without(edit.surplus, node);
         edit.liveCopies.add(node);
         edit.asideAsked = Sorted.without(edit.asideAsked, node);
     }
 
     /** Whoever runs under a greater epoch than the log knew of has written last. */
     private static void found(GuestEdit edit, Runner runner) {
+        MirrorFold.doubt(edit);
         edit.runners.add(runner);
         makeLive(edit, runner.node());
         if (edit.lastWriter == null || runner.epoch() > edit.lastWriter.epoch()) {
@@ -295,7 +312,7 @@ final class GuestFold {
         }
     }
 
-    private static void discharge(ClusterState state, GuestEdit edit, GuestEvent.RunnerDischarged event) {
+    private static void forget(GuestEdit edit, GuestEvent.RunnerDischarged event) {
         Runner runner = event.runner();
         edit.runners.remove(runner);
         if (event.reportedAt() != null) {
@@ -304,6 +321,11 @@ final class GuestFold {
                 edit.discharged.removeFirst();
             }
         }
+    }
+
+    private static void discharge(ClusterState state, GuestEdit edit, GuestEvent.RunnerDischarged event) {
+        Runner runner = event.runner();
+        forget(edit, event);
         Duration ranFor = edit.phase instanceof GuestPhase.Running running && running.runner().equals(runner)
                 ? running.since().elapsed(state.nodes())
                 : Duration.ZERO;

@@ -49,7 +49,7 @@ public final class SnapshotFold {
                 change(edit, NamedSnapshot::afterUpdate);
             }
             // The run that was asked is over.
-            case GuestEvent.StartGuest _ -> remove(edit, each -> !each.isTaken());
+            case GuestEvent.StartGuest start when start.incoming() == null -> remove(edit, each -> !each.isTaken());
             case GuestEvent.GuestAnswering _
             when edit.supervision.maintenance() == null -> change(edit, NamedSnapshot::afterUpdate);
             case SupervisionEvent.GuestMaintenanceEnded _

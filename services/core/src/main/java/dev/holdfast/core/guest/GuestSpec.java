@@ -63,6 +63,8 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
             // Without a command it is probably a machine whose description was refused.
             checks.that(!(probe instanceof ProbeSpec.Agent) || command == null || command.isEmpty(), "probe.kind", "agent",
                     "must be tcp, http, sql or command: only a virtual machine, described with 'machine', has an agent");
+            checks.that(replication == null || !replication.isSynchronous() || command == null || command.isEmpty(),
+                    "replication.mode", "synchronous", "must be snapshots: only a virtual machine can be mirrored");
         } else {
             checks.that(command != null && command.isEmpty(), "command", "" + command,
                     "must be left out for a virtual machine: 'machine' says what runs");
@@ -118,5 +120,10 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
     /** The environment as it is set; throws {@link InvalidGuestSpec} if a placeholder has no value. */
     public Map<String, String> environmentWith(Placeholders values) {
         return values.expand("environment", environment);
+    }
+
+    /** The most that a failover may lose without a person's word; null for any. */
+    public Duration lossLimit() {
+        return maxDataLoss == null && replication.isSynchronous() ? Duration.ZERO : maxDataLoss;
     }
 }

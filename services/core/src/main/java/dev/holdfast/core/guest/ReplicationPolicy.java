@@ -20,7 +20,10 @@ import java.util.List;
  */
 public record ReplicationPolicy(
         Duration interval, Duration maxPause, int keep, int keepTargets, Duration keepDivergent, FreezeHook hook,
-        List<String> targets, Duration hookTimeout) implements Buildable<ReplicationPolicy> {
+        List<String> targets, Duration hookTimeout, Mode mode) implements Buildable<ReplicationPolicy> {
+
+    /** Whether a second node also has each write before the guest sees it done. */
+    public enum Mode { SNAPSHOTS, SYNCHRONOUS }
 
     /** Every minute, at most 500 ms of pause, 3 snapshots kept everywhere, divergent branches for ever. */
     public static final ReplicationPolicy DEFAULT = builder().build();
@@ -37,6 +40,7 @@ public record ReplicationPolicy(
         if (hookTimeout != null) {
             checks.between("hookTimeout", hookTimeout, Duration.ofMillis(100), Duration.ofMinutes(1));
         }
+        checks.given("mode", mode);
         checks.given("targets", targets);
         if (targets != null) {
             NodeRules.checkNames(checks, "targets", targets);
@@ -51,6 +55,7 @@ public record ReplicationPolicy(
         return RecordBuilder.of(ReplicationPolicy.class)
                 .set(ReplicationPolicy::interval, Duration.ofMinutes(1))
                 .set(ReplicationPolicy::maxPause, Duration.ofMillis(500))
+                .set(ReplicationPolicy::mode, Mode.SNAPSHOTS)
                 .set(ReplicationPolicy::keep, 3)
                 .set(ReplicationPolicy::keepTargets, 3);
     }
@@ -58,5 +63,9 @@ public record ReplicationPolicy(
     /** Whether the node is to hold the volume. A replica left on another node only gets older. */
     public boolean isTarget(String node) {
         return targets.isEmpty() || targets.contains(node);
+    }
+
+    public boolean isSynchronous() {
+        return mode == Mode.SYNCHRONOUS;
     }
 }

@@ -174,6 +174,11 @@ public final class GuestFindings {
                             + "; a failover would lose everything since its last copy",
                     "'replicate resume " + guest.name() + "'"));
         }
+        if (lacksMirror(guest) && !replication.isPaused()) {
+            findings.add(Finding.warning(Area.COPIES, guest.name(),
+                    "Guest " + guest.name() + " writes to one node alone (" + mirror(guest) + ")",
+                    "it is mirrored again by itself once another node can take its writes"));
+        }
         Set<String> failing = failing(guest, findings);
         Map<String, Duration> behind = facts.copies().getOrDefault(guest.name(), Map.of());
         if (behind.isEmpty() && !(guest.phase() instanceof GuestPhase.Running)) {
@@ -229,6 +234,21 @@ public final class GuestFindings {
     public static boolean keepsFailing(GuestState guest, String node) {
         Replication.Target target = guest.replication().targets().get(node);
         return target != null && target.failures() > LATE;
+    }
+
+    /** Whether it runs and should be mirrored, and only one node has its newest writes. */
+    public static boolean lacksMirror(GuestState guest) {
+        return guest.spec().replication().isSynchronous()
+                && guest.phase() instanceof GuestPhase.Running
+                && guest.completeMirror().isEmpty()
+                && guest.openMigration().filter(open -> !open.isBeforeSwitch()).isEmpty();
+    }
+
+    /** How the mirror of a guest that runs stands. */
+    public static String mirror(GuestState guest) {
+        return guest.mirror() != null && guest.mirror().epoch() == guest.lastWriter().epoch()
+                ? guest.mirror().toString()
+                : "no mirror yet; if an earlier release started it, it needs a restart";
     }
 
     /** Whether its snapshots fail, so that no node gets a new copy. */

@@ -29,7 +29,8 @@ final class PlannedChange {
 
     /** Only a move takes its guest's last data along, and it is over as soon as the guest runs. */
     private static boolean isMove(GuestState guest, Outage outage) {
-        boolean hasArrived = outage.promoted() != null && Duration.ZERO.equals(outage.dataLoss());
+        boolean hasArrived = outage.promoted() != null && Duration.ZERO.equals(outage.dataLoss())
+                || guest.migration() != null && guest.runners().contains(guest.migration().target());
         return outage.suspected() == null && outage.fence() == null && (guest.move() != null || hasArrived);
     }
 

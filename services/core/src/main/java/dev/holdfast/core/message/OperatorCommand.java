@@ -76,8 +76,16 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
      * Moves a running guest in an orderly way, without loss; one that is stopped goes there when it is started.
      *
      * @param to the node to move to; null lets placement choose
+     * @param cold and the limit: see {@code Move}
      */
-    public record Switchover(String guest, String to) implements GuestRequest {}
+    public record Switchover(String guest, String to, boolean cold, long bytesPerSecond) implements GuestRequest {
+        public Switchover(String guest, String to) {
+            this(guest, to, false, 0);
+        }
+    }
+
+    /** Gives up the live migration of a machine, unless it has switched over. */
+    public record CancelMove(String guest) implements GuestRequest {}
 
     /** Ends the error state of a guest after a person has looked at it. */
     public record ClearGuest(String guest) implements GuestRequest {}

@@ -1,5 +1,6 @@
 package dev.holdfast.core.message;
 
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 import java.util.Collections;
@@ -227,6 +228,32 @@ public sealed interface ReplicaReport extends Message {
         @Override
         public String summary() {
             return guest + " on " + node + ": divergent branch " + aside + " not deleted: " + reason;
+        }
+    }
+
+    /** What the node that runs a machine says of its mirror. */
+    record MirrorReport(String guest, String node, Incarnation incarnation, Mirror mirror) implements ReplicaReport {
+        @Override
+        public String summary() {
+            return guest + " on " + node + ": " + mirror;
+        }
+    }
+
+    /**
+     * What the source or the target says of a live migration.
+     *
+     * @param epoch of the target's run
+     * @param reason null unless it failed
+     */
+    record MigrationReport(String guest, String node, Incarnation incarnation, long epoch, Outcome outcome, String reason)
+            implements ReplicaReport {
+
+        /** With either failure, a source promises that it has not handed over, and never will. */
+        public enum Outcome { PREPARED, FAILED, IMPOSSIBLE }
+
+        @Override
+        public String summary() {
+            return guest + " on " + node + ": live migration " + (outcome == Outcome.PREPARED ? "is prepared" : "failed: " + reason);
         }
     }
 }

@@ -6,6 +6,8 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
@@ -41,6 +43,9 @@ import java.util.function.Consumer;
  * @param replacement of its volume by a backup, from the order until a start is confirmed; null for none
  * @param generationId of a machine with a uuid: it changes whenever that may have gone back in time; null for none
  * @param snapshots that people took, oldest first
+ * @param mirror what was last recorded of its mirror; null for nothing
+ * @param migration its last live migration; null for none
+ * @param surplus per node the epoch of the live migration that left a volume there with no data of its own
  */
 public record GuestState(
         String name,
@@ -68,7 +73,10 @@ public record GuestState(
         Map<String, Long> disks,
         VolumeReplacement replacement,
         String generationId,
-        List<NamedSnapshot> snapshots) {
+        List<NamedSnapshot> snapshots,
+        Mirror mirror,
+        Migration migration,
+        Map<String, Long> surplus) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -87,6 +95,7 @@ public record GuestState(
         asideAsked = Sorted.map(asideAsked);
         snapshots = List.copyOf(snapshots);
         disks = Sorted.map(disks);
+        surplus = Sorted.map(surplus);
     }
 
     /** One whose disks are not known. */
@@ -98,7 +107,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of(), null, null, List.of());
+                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of());
     }
 
     /** One without backups. */
@@ -159,7 +168,8 @@ public record GuestState(
             case GuestPhase.Promoting promoting -> promoting.node();
             case GuestPhase.Promoted promoted -> promoted.node();
             case GuestPhase.Handing handing -> handing.target();
-            case GuestPhase.Idle _, GuestPhase.Starting _, GuestPhase.Running _, GuestPhase.Stopping _, GuestPhase.Errored _ -> null;
+            case GuestPhase.Idle _, GuestPhase.Starting _, GuestPhase.Running _, GuestPhase.Stopping _, GuestPhase.Errored _ ->
+                migration != null && migration.isBeforeSwitch() ? migration.target().node() : null;
         };
     }
 
@@ -182,6 +192,24 @@ public record GuestState(
     /** The name of the snapshot that its next start goes back to. */
     public Optional<String> rollback() {
         return Optional.ofNullable(replacement).filter(order -> order.snapshot() != null).map(VolumeReplacement::backup);
+    }
+
+    /** Its mirror, if the log proves that it has every acknowledged write. */
+    public Optional<Mirror> completeMirror() {
+        return Optional.ofNullable(mirror).filter(recorded -> recorded.isCompleteFor(lastWriter));
+    }
+
+    public boolean isMirroredOn(String node) {
+        return completeMirror().filter(complete -> complete.node().equals(node)).isPresent();
+    }
+
+    public Optional<Migration> openMigration() {
+        return Optional.ofNullable(migration).filter(last -> last.stage() != Migration.Stage.ENDED);
+    }
+
+    /** Whether it runs on another node, so that a run on this one is only the idle end of a live migration. */
+    public boolean isPassiveOn(String node) {
+        return migration != null && phase instanceof GuestPhase.Running running && !running.runner().node().equals(node);
     }
 
     public GuestEdit edit() {

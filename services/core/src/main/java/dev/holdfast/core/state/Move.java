@@ -8,10 +8,16 @@ import java.util.stream.Stream;
  * A guest is to leave the live node it runs on, without loss; one that is stopped goes there when it is started.
  *
  * @param to the node asked for; null lets placement choose
+ * @param cold whether a machine shuts down and boots instead of migrating live
+ * @param bytesPerSecond limit for a machine's memory; 0 for that of its node
  */
-public record Move(Purpose purpose, String to) {
+public record Move(Purpose purpose, String to, boolean cold, long bytesPerSecond) {
 
     private static final String BECAUSE = " because ";
+
+    public Move(Purpose purpose, String to) {
+        this(purpose, to, false, 0);
+    }
 
     /** Why. */
     public enum Purpose {

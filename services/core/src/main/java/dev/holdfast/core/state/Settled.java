@@ -14,6 +14,7 @@ final class Settled {
     /** False is always safe: the guest is looked at in each turn then. */
     static boolean isSettled(GuestState guest) {
         return guest.supervised().maintenance() == null
+                && guest.openMigration().isEmpty()
                 && switch (guest.phase()) {
                     case GuestPhase.Starting _, GuestPhase.Stopping _ -> true;
                     case GuestPhase.Idle _ -> !guest.isWanted() && !guest.removing();

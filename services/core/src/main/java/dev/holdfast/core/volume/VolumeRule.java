@@ -1,5 +1,6 @@
 package dev.holdfast.core.volume;
 
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import java.util.Optional;
@@ -48,5 +49,10 @@ public final class VolumeRule {
      */
     public static boolean tooOld(Snapshot newest, Snapshot minimum) {
         return minimum != null && !newest.isAtLeast(minimum);
+    }
+
+    /** Whether the order is read again, after a live migration has made another volume. That raises no floor: it may be given up. */
+    public static boolean isBeforeMigration(GuestEvent.SetAside order, long migration) {
+        return Math.max(order.epoch(), order.surplus()) < migration;
     }
 }

@@ -64,12 +64,17 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.StorageRequest
                         || command.request() instanceof OperatorCommand.FenceRequest
                         || command.request() instanceof OperatorCommand.RequestAction
+                        || command.request() instanceof OperatorCommand.Switchover move
+                                && (move.cold() || move.bytesPerSecond() != 0)
                         || command.request() instanceof OperatorCommand.TestWatchdog
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
             case FenceCheck _ -> true;
-            case ReplicaReport.DeletionReport _, ReplicaReport.DiskSizes _ -> true;
+            case ReplicaReport.DeletionReport _,
+                    ReplicaReport.DiskSizes _,
+                    ReplicaReport.MirrorReport _,
+                    ReplicaReport.MigrationReport _ -> true;
             case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _, GuestReport.ActionPerformed _ -> true;
             case GuestSpecChange _ -> true;
             default -> body instanceof BackupReport;

@@ -38,6 +38,9 @@ public record StartOrder(
         ResourceLimits limits,
         List<Tap> taps) {
 
+    /** A variable of the environment that names a file: the address is added only once that exists. */
+    public static final String ADDRESS_AFTER = "HOLDFAST_ADDRESS_AFTER";
+
     public StartOrder {
         if (guest.isBlank()) {
             throw new IllegalArgumentException("guest: is empty, give the guest's name");

@@ -5,6 +5,7 @@ import dev.holdfast.host.network.GuestAddress;
 import dev.holdfast.host.network.InterfaceList;
 import dev.holdfast.host.network.Interfaces;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 final class GuestAddresses {
 
     private static final Duration REMOVE_AGAIN = Duration.ofMillis(200);
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
     private static final Duration HALF_A_SECOND = Duration.ofMillis(500);
 
     private final Interfaces interfaces = new Interfaces();
@@ -57,9 +59,9 @@ final class GuestAddresses {
         }
     }
 
-    /** The address of one run; null for none. */
-    AddressHold of(GuestAddress address) {
-        return address == null ? AddressHold.NONE : new Hold(address);
+    /** The address of one run; null for none. If a file is named, the address waits for it. */
+    AddressHold of(GuestAddress address, String after) {
+        return address == null ? AddressHold.NONE : new Hold(address, after == null ? null : Path.of(after));
     }
 
     /** A feed was accepted: addresses may be there until then. */
@@ -144,6 +146,23 @@ final class GuestAddresses {
         }
     }
 
+    /** The source of a live migration has the address until it hands over. */
+    private void addWhenDue(Hold hold) {
+        if (hold.releasing) {
+            return;
+        }
+        try {
+            if (Files.exists(hold.after)) {
+                add(hold);
+                return;
+            }
+        } catch (IOException cannot) {
+            say(hold, "cannot be added: " + cannot.getMessage());
+        }
+        Duration pause = hold.trouble == null ? LOOK_AGAIN : REMOVE_AGAIN;
+        thread.schedule(orEnd(() -> addWhenDue(hold)), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     private void remove(Hold hold) {
         try {
             if (held.contains(hold)) {
@@ -209,16 +228,22 @@ final class GuestAddresses {
 
         private final GuestAddress address;
         private final AnnouncementPlan announcements = new AnnouncementPlan();
+        private final Path after;
         private String trouble;
         private volatile boolean releasing;
         private volatile boolean released;
 
-        Hold(GuestAddress address) {
+        Hold(GuestAddress address, Path after) {
+            this.after = after;
             this.address = address;
         }
 
         @Override
         public void take() throws IOException {
+            if (after != null) {
+                thread.execute(orEnd(() -> addWhenDue(this)));
+                return;
+            }
             try {
                 thread.submit(() -> {
                     add(this);

@@ -74,7 +74,7 @@ final class GuestTable {
             asker.refuse(Refusal.INVALID, "guest: " + GuestLimit.MOST + " run here already");
             return;
         }
-        AddressHold network = taps.with(order.taps(), addresses.of(order.address()));
+        AddressHold network = taps.with(order.taps(), addresses.of(order.address(), order.environment().get(StartOrder.ADDRESS_AFTER)));
         GuestRun run = new GuestRun(order, network, groups.of(order), asker, now, news);
         runs.put(order.guest(), run);
         launcher.launch(run, permitted, new Reports(run));

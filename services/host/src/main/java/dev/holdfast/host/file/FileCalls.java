@@ -129,6 +129,11 @@ public final class FileCalls extends LinuxCalls {
         return open(ABSOLUTE, openPath(descriptor), READ | NONBLOCK, path);
     }
 
+    /** As {@link #reopen}, for writing. */
+    public int reopenToWrite(int descriptor, String path) throws IOException {
+        return open(ABSOLUTE, openPath(descriptor), WRITE | NONBLOCK, path);
+    }
+
     private int open(int folder, String name, int flags, String path) throws IOException {
         try (Arena names = Arena.ofConfined()) {
             return (int) checked((int) OPENAT.invokeExact(state, folder, text(names, name), flags | CLOEXEC), path);

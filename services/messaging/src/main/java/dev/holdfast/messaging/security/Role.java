@@ -16,7 +16,8 @@ public enum Role {
     /** What is not named here takes an administrator, also what later releases add. */
     private static final Set<Class<? extends OperatorCommand.Request>> OPERATING = Set.of(
             OperatorCommand.RequestStart.class, OperatorCommand.RequestStop.class, OperatorCommand.RequestDisable.class,
-            OperatorCommand.Switchover.class, OperatorCommand.ClearGuest.class, OperatorCommand.RequestReplication.class,
+            OperatorCommand.Switchover.class, OperatorCommand.CancelMove.class,
+            OperatorCommand.ClearGuest.class, OperatorCommand.RequestReplication.class,
             OperatorCommand.ResumeReplication.class, OperatorCommand.DrillGuest.class, OperatorCommand.DrainNode.class,
             OperatorCommand.ShutdownNode.class, OperatorCommand.BeginMaintenance.class, OperatorCommand.EndMaintenance.class,
             OperatorCommand.ClaimTrouble.class, OperatorCommand.ReleaseTrouble.class, OperatorCommand.TestAlert.class,

@@ -237,8 +237,10 @@ public final class Metrics implements AutoCloseable {
         Map<Tags, Double> best = new HashMap<>();
         copies.forEach(copy -> copy.age().ifPresent(
                 age -> best.merge(Tags.of("guest", copy.guest(), "node", node), seconds(age), Math::min)));
+        sample.guests().stream().filter(guest -> guest.completeMirror().isPresent())
+                .forEach(guest -> best.replace(Tags.of("guest", guest.name(), "node", node), 0.0));
         gauge("holdfast_replication_rpo_seconds",
-                "Data loss window if this node failed now: the age of the newest replica.", best);
+                "Data loss window if this node failed now: the age of the newest replica, or 0 with a mirror.", best);
     }
 
     private void perTarget(

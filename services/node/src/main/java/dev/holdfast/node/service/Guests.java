@@ -47,7 +47,6 @@ record Guests(
         NodeConfig config,
         NodeFolder folder,
         Storage storage,
-        Memories memories,
         KafkaClients clients,
         RecordDecoder decoder,
         NodeBeans.Encoders encoders,
@@ -78,7 +77,6 @@ record Guests(
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
                 () -> log.nodes().values(),
-                memories.moves(incarnation),
                 () -> isArmed(guard, incarnation));
         Producer<byte[], byte[]> reports = clients.reports("reports");
         WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);

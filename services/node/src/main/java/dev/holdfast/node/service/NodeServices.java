@@ -141,6 +141,10 @@ public final class NodeServices implements NodeService {
             return;
         }
         context.getBean(IdsFirst.class).close();
+        if (services.has(ServiceName.REPLICATION)) {
+            // While this node still helps to record it.
+            context.getBean(Volumes.class).leave();
+        }
         roles.forEach(RoleKeeper::close);
         requests.ifPresent(RequestServer::close);
         context.findBean(Agent.class).ifPresent(NodeServices::stop);

@@ -11,6 +11,7 @@ import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.recovery.GuestVolumes;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.DirectoryDriver;
+import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;
@@ -132,7 +133,9 @@ final class Storage implements GuestVolumes {
 
     @Override
     public boolean wentBack(String guest, Snapshot copy) throws IOException {
-        if (new Replacement(volumes, dataset, guest).cameAfter(copy.epoch())) {
+        if (new Replacement(volumes, dataset, guest).cameAfter(copy.epoch())
+                // The source of a live migration got what its target wrote.
+                || new MirrorStore(driver, guest).lastMigration() == copy.epoch() && driver.origin(guest).map(LiveOrigin::epoch).orElse(0L) < copy.epoch()) {
             return false;
         }
         List<StoredSnapshot> own = driver.snapshots(guest);

@@ -17,6 +17,7 @@ import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
@@ -27,6 +28,7 @@ import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.RoutedSender;
+import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -51,7 +53,6 @@ public final class Volumes implements Follower.Service {
     private final Routes routes;
     private final Bandwidth bandwidth;
     private final Storage storage;
-    private final Memories memories;
     private final ReplicaFloors floors;
     private final KafkaClients clients;
     private final RecordDecoder decoder;
@@ -65,7 +66,6 @@ public final class Volumes implements Follower.Service {
             NodeConfig config,
             NodeFolder folder,
             Storage storage,
-            Memories memories,
             Routes routes,
             KafkaClients clients,
             RecordDecoder decoder,
@@ -76,7 +76,7 @@ public final class Volumes implements Follower.Service {
         this.routes = routes;
         this.bandwidth = routes.bandwidth();
         this.storage = storage;
-        this.memories = memories;
+        FileTree.discard(folder.memories());
         this.floors = ReplicaFloors.open(folder.machine().resolve("replica-floors"));
         this.clients = clients.of(ServiceName.REPLICATION);
         this.decoder = decoder;
@@ -100,7 +100,8 @@ public final class Volumes implements Follower.Service {
         Admission admission = new Admission(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L));
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
-                memories.way(incarnation), memories.taker(), this::others, writer,
+                new Peers(() -> log.nodes().values(), routes::to, routes.connectLimit(), bandwidth.bytesPerSecond()),
+                this::others, writer,
                 WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE)::now,
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
@@ -118,6 +119,11 @@ public final class Volumes implements Follower.Service {
                 new TopicWriter<>(TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
         backups.begin(incarnation, report -> backupReports.send(report.guest(), report));
         return running;
+    }
+
+    /** See {@link ReplicationService#leave}. */
+    void leave() {
+        Optional.ofNullable(present).ifPresent(running -> running.service().leave());
     }
 
     @PreDestroy
@@ -168,6 +174,9 @@ public final class Volumes implements Follower.Service {
 
         @Override
         public void close() {
+            if (stopping.get()) {
+                service.leave();
+            }
             backups.end();
             service.close();
             reports.close(REPORTS_END_WITHIN);

@@ -16,9 +16,8 @@ import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.InFlightReceives;
-import dev.holdfast.replication.transfer.MemoryOffer;
-import dev.holdfast.replication.transfer.MemorySender;
 import dev.holdfast.replication.transfer.ReplicaServer;
+import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.replication.transport.TcpRoute;
@@ -36,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class CopiesOverTlsTest {
     private static final Incarnation FIRST = new Incarnation(1, 1);
     private static final long ISSUED = 7;
     /** What this target says to a question that it has admitted. */
-    private static final String ADMITTED = "this node does not accept saved memory";
+    private static final String ADMITTED = "this node takes no mirrors";
 
     private final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
     private TestSecrets secrets;
@@ -135,6 +135,6 @@ class CopiesOverTlsTest {
 
     private static String ask(Route route, String source, long epoch) {
         Hello hello = new Hello("db", epoch, source, FIRST, "b", FIRST, "", List.of());
-        return new MemorySender(PATIENCE, PATIENCE).ask(route, new MemoryOffer(hello, "host", 1)).orElseThrow();
+        return Assertions.catchIOException(() -> Tunnel.open(route, new Tunnel.Request(hello, Tunnel.Kind.MIRROR, 1), PATIENCE)).getMessage();
     }
 }

@@ -44,7 +44,13 @@ public final class Drain {
         }
         progress.accept(operator.ask(leaving).orFailed().text());
         Duration within = moving.plus(longestStop(node));
-        if (!Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS)) {
+        boolean isEmpty = Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS);
+        // A live migration takes as long as its memory needs, and ends by itself.
+        while (!isEmpty && state().node(node).isLive() && holding(node).stream().anyMatch(guest -> guest.openMigration().isPresent())) {
+            progress.accept("still migrating: " + holding(node).stream().map(GuestState::name).collect(Collectors.joining(", ")));
+            isEmpty = Waiting.until(() -> holding(node).isEmpty(), within, BETWEEN_LOOKS);
+        }
+        if (!isEmpty) {
             throw Failure.failed("guests still on " + node + " after " + within.toSeconds() + " s: "
                     + holding(node).stream().map(Drain::reason).collect(Collectors.joining("; "))
                     + ". The node keeps running but accepts no guests. To stop it with its guests, use 'node stop --no-drain'");
@@ -61,7 +67,8 @@ public final class Drain {
     private List<GuestState> holding(String node) {
         ClusterState state = state();
         // One that is on its way to the node arrives first, and then leaves again.
-        Stream<GuestState> arriving = state.guests().values().stream().filter(guest -> node.equals(guest.destination()));
+        Stream<GuestState> arriving = state.guests().values().stream().filter(guest -> node.equals(guest.destination())
+                || guest.openMigration().filter(open -> open.source().node().equals(node)).isPresent());
         return Stream.concat(Departure.holding(state, node).stream(), arriving).distinct().toList();
     }
 

@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.qemu.monitor.QuorumDrive;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -51,12 +52,16 @@ record DiskOptions(MachineSpec machine, String type, Path volume, Set<String> mi
         return all;
     }
 
-    /** Proxmox's QEMU takes no locks unless it is told to, and {@link Disks} relies on them. */
+    /** Proxmox's QEMU takes no locks unless it is told to, and {@link Disks} relies on them. A mirror needs the names. */
     List<String> locking() {
         return IntStream.range(0, machine.disks().size())
                 .filter(i -> machine.disks().get(i).kind() == Kind.DISK)
                 .boxed()
-                .flatMap(i -> Stream.of("-set", "drive.disk" + i + ".file.locking=on"))
+                .flatMap(i -> Stream.of(
+                        "-set",
+                        "drive.disk" + i + ".file.locking=on",
+                        "-set",
+                        "drive.disk" + i + ".node-name=" + QuorumDrive.nodeOf("disk" + i)))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.qemu.monitor.QuorumDrive;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -63,6 +64,9 @@ public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume
 
     /** The main bus of q35 takes no device while the machine runs; a SCSI controller does. */
     private String add(MachineDisk disk) throws IOException {
+        if (Files.exists(drives.sockets().relay())) {
+            return disk.file() + " is added at the next start, as the machine is mirrored or migrates";
+        }
         if (disk.bus() != Bus.SCSI
                 || drives.started().disks().stream().noneMatch(each -> each.bus() == Bus.SCSI)
                 || !disk.file().matches("[\\w.+-]+")) {
@@ -78,8 +82,8 @@ public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume
         String device = RunningDrives.device(index);
         // QMP has no command for a drive with a name, by which snapshots know it.
         human("drive_add 0 "
-                + MonitorDialog.quoted(
-                        new DiskOptions(alone, "", volume, Set.of()).drive(index, disk) + ",file.locking=on"));
+                + MonitorDialog.quoted(new DiskOptions(alone, "", volume, Set.of()).drive(index, disk)
+                        + ",file.locking=on,node-name=" + QuorumDrive.nodeOf(device)));
         try {
             drives.noteAdded(
                     Stream.concat(before.stream(), Stream.of(disk.file())).toList());

@@ -25,10 +25,9 @@ import java.util.stream.Stream;
  * @param command QEMU and its arguments
  * @param account whom it runs as; null for the node's own user
  * @param taps    interfaces that it needs on bridges
- * @param likeness what another node has to have in common to go on with its memory; null if that is not known
  * @param missingDiscs files of the discs whose drives stay empty
  */
-public record MachineProgram(List<String> command, Account account, List<Tap> taps, Likeness likeness, Set<String> missingDiscs) {
+public record MachineProgram(List<String> command, Account account, List<Tap> taps, Set<String> missingDiscs) {
 
     /**
      * The user and group of a machine whose specification names none: on every node the same, as its disks move between
@@ -63,7 +62,9 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         disks.prepare(machine);
         UefiFiles firmware = UefiFiles.of(machine, live);
         renew(sockets.folder());
-        Files.deleteIfExists(sockets.addedDisks());
+        for (Path note : List.of(sockets.addedDisks(), sockets.handedOver(), sockets.arrived())) {
+            Files.deleteIfExists(note);
+        }
         Map<Integer, Tap> taps = taps(spec, machineId, account);
         Map<Integer, String> names = new TreeMap<>();
         taps.forEach((card, tap) -> names.put(card, tap.name()));
@@ -73,8 +74,8 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         if (account != null && NativeCalls.effectiveUser() == 0) {
             disks.own(machine, firmware, account.user(), account.group());
         }
-        return new MachineProgram(
-                arguments, account, List.copyOf(taps.values()), likeness(qemu, command), missingDiscs);
+        Files.writeString(sockets.likeness(), command.likeness());
+        return new MachineProgram(arguments, account, List.copyOf(taps.values()), missingDiscs);
     }
 
     /** The hardware address of a card that has none in its specification. */
@@ -82,19 +83,11 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         return QemuCommand.mac(storageName, card);
     }
 
-    private static Likeness likeness(QemuProgram qemu, QemuCommand command) {
-        try {
-            return new Likeness(qemu.likeness(), command.likeness());
-        } catch (IOException unknown) {
-            // It runs all the same, and boots wherever it goes.
-            return null;
-        }
-    }
-
-    /** The command that waits for the machine's memory instead of booting it; see {@link MachineRun}. */
+    /** The command that waits for the machine's memory, and then stays paused. Its source may still hold the forwarded ports. */
     public static List<String> awaitingMemory(List<String> command, MachineSockets sockets) {
         List<String> waiting = new ArrayList<>(command);
-        waiting.addAll(List.of("-incoming", "unix:" + sockets.memory()));
+        waiting.replaceAll(argument -> argument.startsWith("user,id=net") ? argument.replaceFirst(",hostfwd=.*", "") : argument);
+        waiting.addAll(List.of("-S", "-incoming", "unix:" + sockets.memory()));
         return List.copyOf(waiting);
     }
 

@@ -41,7 +41,15 @@ public final class Prerequisites {
         if (machine.tpm()) {
             Tpm.require(sockets);
         }
+        if (spec.replication().isSynchronous()) {
+            mirrors(lookups);
+        }
         Discs.requireBootDisc(machine);
+    }
+
+    /** Refuses a QEMU that could not mirror a disk. */
+    public static void mirrors(Lookups lookups) throws IOException {
+        QemuProgram.require().requireMirrors(lookups);
     }
 
     /** Options of setpriv(1) for the account that the machine runs as; empty for this process's own. */

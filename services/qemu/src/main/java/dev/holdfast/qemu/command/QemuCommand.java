@@ -3,7 +3,10 @@ package dev.holdfast.qemu.command;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -54,11 +57,12 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     List<String> arguments() {
         List<String> all = new ArrayList<>(alike());
         all.addAll(List.of("-qmp", server("unix:", here.sockets().copies())));
+        all.addAll(List.of("-qmp", server("unix:", here.sockets().mirror())));
         all.addAll(disks().locking());
         return List.copyOf(all);
     }
 
-    /** What {@link #likeness} is of: memories also move to and from the releases that had no more than this. */
+    /** What {@link #likeness} is of. */
     private List<String> alike() {
         List<String> all = new ArrayList<>(List.of(
                 here.program().toString(),
@@ -69,7 +73,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
                         + (machine.secureBoot() ? ",smm=on" : "") + (isWindows() ? ",hpet=off" : ""),
                 "-cpu", cpu(),
                 "-smp", "%d,sockets=1,cores=%<d,threads=1".formatted(machine.cpus()),
-                "-m", (machine.memoryBytes() >> 20) + "M",
+                "-m", memory(),
                 "-rtc", "base=" + (machine.clock() == MachineSpec.HardwareClock.LOCALTIME ? "localtime" : "utc")
                         + (isWindows() ? ",driftfix=slew" : "")));
         firmware(all);
@@ -98,14 +102,23 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         return List.copyOf(all);
     }
 
-    /** The machine alone, as a hash: the same on every node that would run the same one. */
+    /** The machine alone, as a hash. QEMU itself takes a memory into a machine with one device more without a word. */
     String likeness() {
         Map<Integer, String> interfaces = new TreeMap<>();
         here.taps().keySet().forEach(card -> interfaces.put(card, "tap" + card));
         Here anywhere = new Here(
                 Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
                 here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
-        return Likeness.hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike()));
+        return hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike()));
+    }
+
+    /**
+     * In a live migration, an emulating QEMU before 9.0 misses writes to a memory that is a multiple of 256 KiB
+     * (cpu_physical_memory_sync_dirty_bitmap leaves the TLB alone). So a machine of a type that such a QEMU knows gets 8 KiB more.
+     */
+    private String memory() {
+        long mib = machine.memoryBytes() >> 20;
+        return isEmulated() && here.type().matches(".*-[1-8]\\.\\d+.*") ? (mib << 10) + 8 + "k" : mib + "M";
     }
 
     private boolean isEmulated() {
@@ -173,7 +186,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         }
     }
 
-    /** Nothing for the usual one, so that such a machine's memory moves to and from older releases. */
+    /** Nothing for the usual one. */
     private String hostMtu(MachineNetwork card) {
         int mtu = card.bridge() == null ? BridgeMtus.USUAL : mtus.get(card.bridge());
         return mtu == BridgeMtus.USUAL ? "" : ",host_mtu=" + mtu;
@@ -189,7 +202,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     /** Of a card that has none in the specification: the same on every node, and another for every guest. */
     static String mac(String guest, int card) {
-        byte[] hash = HexFormat.of().parseHex(Likeness.hash(guest + "/" + card));
+        byte[] hash = HexFormat.of().parseHex(hash(guest + "/" + card));
         return "52:54:00:%02x:%02x:%02x".formatted(hash[0], hash[1], hash[2]);
     }
 
@@ -200,5 +213,13 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     /** A comma ends a value, two are one in it. */
     static String escaped(Object value) {
         return value.toString().replace(",", ",,");
+    }
+
+    private static String hash(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
     }
 }

@@ -5,8 +5,6 @@ import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The QEMU of this node, and which types of machines it knows. */
 public final class QemuProgram {
@@ -27,7 +23,6 @@ public final class QemuProgram {
     /** {@code q35   Standard PC (Q35 + ICH9, 2009) (alias of pc-q35-7.2)}: the newest of its kind. */
     private static final Pattern NEWEST = Pattern.compile("(?m)^q35 .*\\(alias of (pc-q35-[^)]+)\\)");
 
-    private static final Pattern PROCESSOR = Pattern.compile("(vendor_id|cpu family|model|stepping|flags)\\s*:");
 
     private final Path program;
 
@@ -83,19 +78,14 @@ public final class QemuProgram {
                 "type: the QEMU of this node does not know %s: update it, or leave this node out with 'nodes'".formatted(wanted));
     }
 
-    /**
-     * This node as {@link Likeness#host}. The kernel is part of it, as it decides what machines see of the processor.
-     *
-     * @throws IOException if that cannot be found out
-     */
-    public String likeness() throws IOException {
-        String processor;
-        try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"), StandardCharsets.ISO_8859_1)) {
-            processor = lines.filter(line -> PROCESSOR.matcher(line).lookingAt()).distinct().sorted()
-                    .collect(Collectors.joining("\n"));
+    /** Refuses a QEMU that could not mirror a disk. It changes a running drive's file since 6.1. */
+    void requireMirrors(Lookups lookups) throws IOException {
+        List<String> drivers = List.of(lookups.get(List.of(program, "drivers"), List.of(program), String.class,
+                () -> answer("-drive", "format=help")).split("\\s+"));
+        if (!drivers.containsAll(List.of("quorum", "nbd")) || type(null, lookups).matches("pc-q35-([1-5]\\..*|6\\.0)")) {
+            throw new Lack("has a QEMU that cannot mirror disks", "replication.mode: synchronous needs QEMU 6.1 or newer with the "
+                    + "drivers quorum and nbd: install Debian's, or set replication.mode=snapshots");
         }
-        return Likeness.hash(String.join("\n",
-                answer("--version"), Files.readString(Path.of("/proc/sys/kernel/osrelease")), processor));
     }
 
     private String types() throws IOException {

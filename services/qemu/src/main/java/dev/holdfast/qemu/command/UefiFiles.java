@@ -63,7 +63,7 @@ public record UefiFiles(Path code, Path variables) {
             return null;
         }
         requireInstalled(machine);
-        Path variables = volume.resolve(machine.secureBoot() ? SECURE_VARIABLES : VARIABLES);
+        Path variables = volume.resolve(variablesOf(machine));
         List<String> sizes = new ArrayList<>();
         for (List<String> place : places(machine)) {
             Path code = Path.of(place.getFirst());
@@ -85,5 +85,10 @@ public record UefiFiles(Path code, Path variables) {
         throw new Lack("has another version of OVMF",
                 "firmware: %s has %d bytes, and the OVMF of this node wants %s: install the version that the other nodes have"
                         .formatted(variables, Files.size(variables), String.join(" or ", sizes)));
+    }
+
+    /** The file in its volume. */
+    public static String variablesOf(MachineSpec machine) {
+        return machine.secureBoot() ? SECURE_VARIABLES : VARIABLES;
     }
 }

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -70,20 +68,6 @@ public final class GuestAgent {
     /** Lets them be written again. */
     public void thaw(Duration within) throws IOException {
         within(within, () -> ask("guest-fsfreeze-thaw"));
-    }
-
-    /** The machine goes on after it stood still: releases what somebody held before that, and sets its clock. */
-    public void wake(InstantSource clock, Duration within) throws IOException {
-        within(within, () -> {
-            ask("guest-fsfreeze-thaw");
-            try {
-                Instant now = clock.instant();
-                ask("guest-set-time", "{\"time\":%d%09d}".formatted(now.getEpochSecond(), now.getNano()));
-            } catch (IOException withoutHwclock) {
-                // An agent on Linux wants that program for it, which small systems do not have.
-                ask("guest-exec", "{\"path\":\"date\",\"arg\":[\"-s\",\"@%d\"]}".formatted(clock.instant().getEpochSecond()));
-            }
-        });
     }
 
     private QemuMessage ask(String command) throws IOException {

@@ -1,7 +1,17 @@
 package dev.holdfast.qemu.monitor;
 
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32;
 
 /**
@@ -83,6 +93,66 @@ public record MachineSockets(Path folder) {
 
     /** Names the disks that were added while it runs. Outside the folder, which the machine's user may write to. */
     public Path addedDisks() {
-        return folder.resolveSibling(folder.getFileName() + ".disks");
+        return beside(".disks");
+    }
+
+    /** QMP, for its mirror and its live migration. Machines that an earlier release started have none. */
+    public Path mirror() {
+        return folder.resolve("qmp4");
+    }
+
+    /** Where QEMU sends a copy of each write. It exists as long as QEMU may do that. */
+    public Path relay() {
+        return folder.resolve("relay");
+    }
+
+    /** Holds a hash of its devices. */
+    public Path likeness() {
+        return beside(".likeness");
+    }
+
+    /** Exists once this run must never go on, because its target may. */
+    public Path handedOver() {
+        return beside(".left");
+    }
+
+    /** Exists once the source of this run has ended. */
+    public Path arrived() {
+        return beside(".arrived");
+    }
+
+    /** Locks its volume against starts, for writes from another node; null if it is locked. */
+    public FileChannel lockVolume() throws IOException {
+        Files.createDirectories(folder.getParent());
+        FileChannel file = FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (file.tryLock() != null) {
+                return file;
+            }
+        } catch (OverlappingFileLockException byThisProcess) {
+            // As if by another one.
+        }
+        file.close();
+        return null;
+    }
+
+    /** Listens on one of these for QEMU, which may run as another user, whose folder this is. */
+    public ServerSocketChannel listen(Path socket) throws IOException {
+        Path fresh = folder.resolve("new");
+        ServerSocketChannel listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            Files.deleteIfExists(fresh);
+            listening.bind(UnixDomainSocketAddress.of(fresh));
+            Files.setAttribute(fresh, "unix:uid", Files.getAttribute(folder, "unix:uid"), LinkOption.NOFOLLOW_LINKS);
+            Files.move(fresh, socket, StandardCopyOption.ATOMIC_MOVE);
+            return listening;
+        } catch (IOException | RuntimeException failed) {
+            listening.close();
+            throw failed;
+        }
+    }
+
+    private Path beside(String suffix) {
+        return folder.resolveSibling(folder.getFileName() + suffix);
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.qemu.monitor;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** A connection to QEMU's monitor (QMP). Commands are sent and not waited for: what becomes of them are events. */
@@ -56,31 +55,6 @@ public final class Monitor implements Closeable {
     /** Pulls the plug; QEMU writes what it still holds and ends. */
     public void quit() throws IOException {
         qemu.write("{\"execute\":\"quit\"}");
-    }
-
-    /**
-     * Has the memory written to a socket while the machine runs; it stands still for the last of it, and from then on. Events of
-     * the kind MIGRATION say how far that is.
-     *
-     * @param socket on which somebody listens
-     */
-    public void saveMemory(Path socket, long bytesPerSecond) throws IOException {
-        tellOfMemory();
-        qemu.write("""
-                {"execute":"migrate-set-parameters","arguments":{"max-bandwidth":%d}}
-                {"execute":"migrate","arguments":{"uri":"unix:%s"}}""".formatted(
-                bytesPerSecond, socket.toString().replace("\\", "\\\\").replace("\"", "\\\"")));
-    }
-
-    /** Has it say, by events of the kind MIGRATION, how far it is with saving or restoring the memory. */
-    public void tellOfMemory() throws IOException {
-        qemu.write("""
-                {"execute":"migrate-set-capabilities","arguments":{"capabilities":[{"capability":"events","state":true}]}}""");
-    }
-
-    /** Ends the saving; the machine runs on. */
-    public void cancelSaving() throws IOException {
-        qemu.write("{\"execute\":\"migrate_cancel\"}");
     }
 
     /** Has a machine run on that stands still. */

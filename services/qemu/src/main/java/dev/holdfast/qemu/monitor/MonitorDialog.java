@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -123,7 +124,7 @@ public final class MonitorDialog implements Closeable {
         if (left <= 0) {
             // Its answer would be taken for that to the next question.
             close();
-            throw new IOException("QEMU has not answered within " + patience.toSeconds() + " s");
+            throw new SocketTimeoutException("QEMU has not answered within " + patience.toSeconds() + " s");
         }
         readable.select(left);
         readable.selectedKeys().clear();

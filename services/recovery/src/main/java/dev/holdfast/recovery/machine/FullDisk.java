@@ -21,7 +21,7 @@ final class FullDisk {
     /** From the first time that QEMU holds it until it has run between two tries. */
     private boolean stands;
     private boolean isHeld;
-    private boolean isLeaving;
+    private boolean isClosed;
 
     /** @param goOn tells QEMU to */
     FullDisk(String guest, Runnable goOn) {
@@ -56,16 +56,11 @@ final class FullDisk {
 
     private synchronized boolean tryAgain() {
         stands = isHeld;
-        if (isHeld && !isLeaving) {
+        if (isHeld && !isClosed) {
             isHeld = false;
             goOn.run();
         }
         return stands;
-    }
-
-    /** Whether its memory is being saved, or was: it must not run on here then, and is helped on the next node. */
-    synchronized void leaves(boolean leaving) {
-        isLeaving = leaving;
     }
 
     /** Why it stands still; empty if it does not. */
@@ -76,6 +71,6 @@ final class FullDisk {
     /** It has ended, or somebody else follows it. */
     synchronized void close() {
         isHeld = false;
-        isLeaving = true;
+        isClosed = true;
     }
 }

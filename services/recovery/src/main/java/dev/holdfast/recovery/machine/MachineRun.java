@@ -3,32 +3,22 @@ package dev.holdfast.recovery.machine;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.guard.client.Answer;
-import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.protocol.Exit;
-import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.Monitor;
 import dev.holdfast.qemu.monitor.QemuMessage;
 import dev.holdfast.recovery.StartedProgram;
 import dev.holdfast.recovery.probe.MachineSigns;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.file.Files;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,27 +37,17 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     /** Its last event may be read after the guard has seen its end. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
-    /** About what a network of 1 Gbit/s carries: sending the memory takes no longer than saving it did. */
-    private static final long SAVED_PER_SECOND = 100L << 20;
-    private static final Duration SAVING_ENDS = Duration.ofSeconds(5);
-    private static final Duration AGENT_ANSWERS = Duration.ofSeconds(30);
 
     /** The firmware resets a machine once more when it reboots. */
     private static final Duration SAME_RESET = Duration.ofSeconds(2);
 
-    private static final String SAVED = "completed";
-    private static final Set<String> ENDS_SAVING = Set.of(SAVED, "failed", "cancelled");
 
     private final String guest;
-    private final MachineSockets sockets;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread follower;
-    private final InputStream memory;
     private final Runnable beforeEnd;
-    /** What became of saving its memory: the last status of QEMU's, or why it refused. */
-    private volatile CompletableFuture<String> saving = new CompletableFuture<>();
-    private volatile boolean awaitsMemory;
-    private volatile boolean left;
+    private final MachineSockets sockets;
+    private final CompletableFuture<Void> runs = new CompletableFuture<>();
     private volatile Monitor monitor;
     private final Ending ending = new Ending();
     private final FullDisk disk;
@@ -80,25 +60,20 @@ public final class MachineRun implements StartedProgram, MachineSigns {
 
     /** Begins to follow one that boots, or has been running; it need not be there yet. */
     public MachineRun(String guest, MachineSockets sockets) {
-        this(guest, sockets, null);
+        this(guest, sockets, false, () -> { });
     }
 
     /**
-     * Begins to follow one that {@link MachineProgram#awaitingMemory waits for its memory}, and gives it that.
-     *
-     * @param memory closed in the end; null for none
+     * @param incoming whether it waits for the source of a live migration, or did
+     * @param beforeEnd runs when it has shut down as it was asked to, while QEMU is still there
      */
-    public MachineRun(String guest, MachineSockets sockets, InputStream memory) {
-        this(guest, sockets, memory, () -> { });
-    }
-
-    /** @param beforeEnd runs when it has shut down as it was asked to, or saved its memory, while QEMU is still there */
-    public MachineRun(String guest, MachineSockets sockets, InputStream memory, Runnable beforeEnd) {
+    public MachineRun(String guest, MachineSockets sockets, boolean incoming, Runnable beforeEnd) {
         this.beforeEnd = beforeEnd;
         this.guest = guest;
         this.sockets = sockets;
-        this.memory = memory;
-        this.awaitsMemory = memory != null;
+        if (!incoming || Files.exists(sockets.arrived())) {
+            runs.complete(null);
+        }
         this.disk = new FullDisk(guest, () -> tell("the command to resume", Monitor::goOn));
         this.follower = Thread.ofPlatform().name("machine-" + guest).daemon().start(() -> follow(sockets));
     }
@@ -119,20 +94,13 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         }
     }
 
-    private void feed() {
-        try (InputStream all = memory) {
-            MemoryPipe.feed(all, sockets.memory());
-        } catch (IOException cut) {
-            // QEMU ends, as it does not get all of it, and the next start boots.
-            LOG.warn("{}: its saved memory was not restored: {}", guest, cut.getMessage());
-        }
+    @Override
+    public CompletableFuture<Void> runs() {
+        return runs;
     }
 
     private void hear(QemuMessage message) {
-        message.error().ifPresent(why -> {
-            LOG.warn("{}: QEMU refuses a command: {}", guest, why);
-            saving.complete(why);
-        });
+        message.error().ifPresent(why -> LOG.warn("{}: QEMU refuses a command: {}", guest, why));
         if (message.event().isEmpty()) {
             message.text("status").ifPresent(this::found);
         }
@@ -146,19 +114,9 @@ public final class MachineRun implements StartedProgram, MachineSigns {
             }
             case "RESET" -> reset(message.text("reason").orElse(""));
             case "BLOCK_IO_ERROR" -> message.text("action").filter("stop"::equals).ifPresent(held -> disk.held());
-            case "MIGRATION" -> {
-                message.text("status").filter(ENDS_SAVING::contains).ifPresent(saving::complete);
-                if (awaitsMemory && message.text("status").filter(SAVED::equals).isPresent()) {
-                    // It has its memory and does not run: it stood still when it left.
-                    tell("a question", Monitor::askStatus);
-                }
-            }
             case "RESUME" -> {
                 disk.goesOn();
-                if (awaitsMemory) {
-                    awaitsMemory = false;
-                    Thread.ofVirtual().name("wake-" + guest).start(this::wake);
-                }
+                runs.complete(null);
             }
             default -> { }
         }
@@ -178,96 +136,21 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     }
 
     @Override
-    public boolean isMoving() {
-        return awaitsMemory && left(followedAt, PauseLog.LONGEST) > 0;
-    }
-
-    @Override
     public OptionalLong diskBytes() throws InterruptedException {
         return monitor == null
                 ? OptionalLong.empty()
                 : counters.read(() -> tell("a question", Monitor::askDiskCounters));
     }
 
-    /** What it was doing when this began to follow it: whoever did so before may have ended in the middle of a move. */
+    /** What it was doing when this began to follow it, or asked. */
     private void found(String status) {
-        if (status.equals("inmigrate") && awaitsMemory) {
-            // Not before: it is heard from here on when the machine runs.
-            tell("the request for memory transfer events", Monitor::tellOfMemory);
-            Thread.ofPlatform().name("memory-" + guest).daemon().start(this::feed);
-        } else if (status.equals("inmigrate")) {
-            LOG.warn("{} is stopped: the saved memory it waits for no longer exists", guest);
-            pullPlug();
-        } else if (status.equals("postmigrate")) {
-            tell("the command to resume", Monitor::goOn);
+        if (status.equals("running")) {
+            runs.complete(null);
         } else if (status.equals("shutdown") || status.equals("guest-panicked")) {
             beforeEnd.run();
             pullPlug();
         } else if (status.equals("io-error")) {
             disk.held();
-        }
-    }
-
-    private void wake() {
-        try {
-            new GuestAgent(sockets).wake(InstantSource.system(), AGENT_ANSWERS);
-        } catch (IOException failed) {
-            LOG.warn("{} resumed from its saved memory, but its clock may be behind: {}", guest, failed.getMessage());
-        }
-    }
-
-    /**
-     * Saves its memory and ends it with that, without shutting it down. It runs until the last of its memory is written, and its
-     * disks stand still from then on.
-     *
-     * @param memory takes it
-     * @return false if that was not done in time; the machine then runs on
-     */
-    public boolean leave(OutputStream memory, Duration within) throws InterruptedException {
-        long begun = System.nanoTime();
-        if (monitor == null || awaitsMemory) {
-            return false;
-        }
-        // What was refused before says nothing of this.
-        saving = new CompletableFuture<>();
-        disk.leaves(true);
-        try (MemoryPipe pipe = new MemoryPipe(sockets.memory(), memory)) {
-            tell("the command to save its memory", qemu -> qemu.saveMemory(sockets.memory(), SAVED_PER_SECOND));
-            String outcome = outcome(within);
-            if (outcome.isEmpty()) {
-                tell("the command to stop saving its memory", Monitor::cancelSaving);
-                outcome = outcome(SAVING_ENDS);
-            }
-            if (!outcome.equals(SAVED)) {
-                throw new IOException(outcome.isEmpty() || outcome.equals("cancelled")
-                        ? "it takes longer than " + DurationText.of(within) : outcome);
-            }
-            pipe.awaitEnd(SAVING_ENDS);
-        } catch (IOException failed) {
-            LOG.info("{} is shut down, as its memory is not saved: {}", guest, failed.getMessage());
-            tell("the command to resume", qemu -> {
-                qemu.cancelSaving();
-                qemu.goOn();
-            });
-            disk.leaves(false);
-            return false;
-        }
-        left = true;
-        asked = "its memory was saved within " + DurationText.of(since(begun));
-        beforeEnd.run();
-        pullPlug();
-        await(PLUG_PULLED.toNanos());
-        return true;
-    }
-
-    /** Empty if there is none by then. */
-    private String outcome(Duration within) throws InterruptedException {
-        try {
-            return saving.get(within.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException notYet) {
-            return "";
-        } catch (ExecutionException never) {
-            throw new IllegalStateException(never);
         }
     }
 
@@ -277,7 +160,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
 
     @Override
     public Answer<Exit> end(Duration grace, Function<Duration, Answer<Exit>> guard) {
-        if (left) {
+        if (!runs.isDone()) {
             return guard.apply(Duration.ZERO);
         }
         long begun = System.nanoTime();
@@ -339,6 +222,9 @@ public final class MachineRun implements StartedProgram, MachineSigns {
 
     @Override
     public String ending(Exit exit) {
+        if (Files.exists(sockets.handedOver())) {
+            return "it migrated live";
+        }
         if (asked != null) {
             return asked;
         }
@@ -349,9 +235,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         } catch (InterruptedException serviceEnds) {
             Thread.currentThread().interrupt();
         }
-        return awaitsMemory
-                ? "its saved memory was not restored, so it boots next" + (exit == null ? "" : " (QEMU: " + exit + ")")
-                : ending.text(exit);
+        return runs.isDone() ? ending.text(exit) : "it was waiting for its memory" + (exit == null ? "" : " (QEMU: " + exit + ")");
     }
 
     @Override
@@ -376,9 +260,9 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     public void close() {
         follower.interrupt();
         disk.close();
-        for (Closeable each : Stream.of(monitor, memory).filter(Objects::nonNull).toList()) {
+        if (monitor != null) {
             try {
-                each.close();
+                monitor.close();
             } catch (IOException closedAlready) {
                 LOG.debug("{}: {}", guest, closedAlready.getMessage());
             }

@@ -52,17 +52,13 @@ final class Circumstances {
             return List.of(new ProbeInput.Probed(result, 1));
         }
         List<ProbeInput> inputs = new ArrayList<>();
-        inputs.add(new ProbeInput.Paused(paused(before, ended)));
+        inputs.add(new ProbeInput.Paused(pauses.between(before, ended)));
         if (machine != null) {
             addSigns(inputs, ended);
         }
-        double pausedPart = paused(begun, ended).toNanos() / (double) Math.max(1, ended - begun);
+        double pausedPart = pauses.between(begun, ended).toNanos() / (double) Math.max(1, ended - begun);
         inputs.add(new ProbeInput.Probed(result, 1 - pausedPart));
         return inputs;
-    }
-
-    private Duration paused(long from, long to) {
-        return machine != null && machine.isMoving() ? Duration.ofNanos(to - from) : pauses.between(from, to);
     }
 
     private void addSigns(List<ProbeInput> inputs, long now) throws InterruptedException {

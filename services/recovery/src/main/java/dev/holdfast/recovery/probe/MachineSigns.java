@@ -8,9 +8,6 @@ public interface MachineSigns {
     /** How often it was reset in this run. Does not ask QEMU. */
     int resets();
 
-    /** Whether it still waits for its memory after a move. Does not ask QEMU. */
-    boolean isMoving();
-
     /** Asks QEMU how many bytes the machine has read and written in this run; empty if QEMU does not say. */
     OptionalLong diskBytes() throws InterruptedException;
 }

@@ -54,8 +54,7 @@ class ViewerPortTest {
 
     @Test
     void anOrderThatIsReadAgainIsNotCarriedOutAgain(@TempDir Path run) throws IOException {
-        NodeFacts node =
-                new NodeFacts("a", new Incarnation(1, 1), run, null, run, "id", run, null, null, null, null, null);
+        NodeFacts node = new NodeFacts("a", new Incarnation(1, 1), run, null, run, "id", run, null, null, null, null);
         assertThat(new GuestActions(node, null).claim(7)).isTrue();
         assertThat(new GuestActions(node, null).claim(7)).isFalse();
         assertThat(new GuestActions(node, null).claim(8)).isTrue();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.host.lookup.Lack;
-import dev.holdfast.qemu.command.Likeness;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -67,10 +66,13 @@ class DiscsTest {
     @Test
     void aMemoryIsNotCarriedFromAFullDriveToAnEmptyOne() throws IOException {
         Files.write(volume.resolve("system.raw"), new byte[1 << 20]);
-        Likeness without = program().likeness();
+        Path likeness = new MachineSockets(volume.resolve("run")).likeness();
+        program();
+        String without = Files.readString(likeness);
         Files.write(volume.resolve("c.iso"), new byte[2048]);
+        program();
 
-        assertThat(program().likeness()).isNotEqualTo(without);
+        assertThat(Files.readString(likeness)).isNotEqualTo(without);
     }
 
     private MachineProgram program() throws IOException {

@@ -1,7 +1,7 @@
 package dev.holdfast.replication.transfer;
 
 /** What an owner may say first. */
-sealed interface Opening permits Hello, MemoryOffer {
+sealed interface Opening permits Hello, Tunnel.Request {
 
     /** Who speaks to whom about which guest. */
     Hello hello();

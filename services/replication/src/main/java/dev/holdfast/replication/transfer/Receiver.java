@@ -29,7 +29,7 @@ final class Receiver {
     private final NewerReplica newer;
     private final ReplicaFloors floors;
     private final InFlightReceives receives;
-    private final Optional<MemoryTaker> memories;
+    private final Tunnel.Taker tunnels;
     private final Consumer<ReceiveEvent> events;
     private final Connection connection;
     private final AtomicLong taken = new AtomicLong();
@@ -41,7 +41,7 @@ final class Receiver {
             NewerReplica newer,
             ReplicaFloors floors,
             InFlightReceives receives,
-            Optional<MemoryTaker> memories,
+            Tunnel.Taker tunnels,
             Consumer<ReceiveEvent> events,
             Connection connection) {
         this.config = config;
@@ -49,7 +49,7 @@ final class Receiver {
         this.newer = newer;
         this.floors = floors;
         this.receives = receives;
-        this.memories = memories;
+        this.tunnels = tunnels;
         this.events = events;
         this.connection = connection;
     }
@@ -100,31 +100,35 @@ final class Receiver {
             refuse(watch, Refusal.Reason.GARBAGE, objection.get());
             return;
         }
+        if (opening instanceof Tunnel.Request request) {
+            serve(request, watch);
+            return;
+        }
         try (InFlightReceives.Receive receive = receives.enter(hello.volume(), connection)) {
-            switch (opening) {
-                case Hello volume -> receive(volume, in, watch, receive);
-                case MemoryOffer offer -> receive(offer, in, watch);
-            }
+            receive(hello, in, watch, receive);
         }
     }
 
-    /** The disks that it belongs to come after it, so it is here before anybody can be told to start the machine. */
-    private void receive(MemoryOffer offer, DataInputStream in, StallWatch watch) throws IOException {
-        Hello hello = offer.hello();
-        Optional<Refusal> refusal = memories.isEmpty()
-                ? Optional.of(new Refusal(Refusal.Reason.OTHER_HOST, "this node does not accept saved memory"))
-                : memories.get().refusal(offer).or(() -> offer.isQuestion() ? Optional.empty() : admit(hello));
-        if (refusal.isPresent()) {
-            refuse(watch, refusal.get().reason(), refusal.get().detail());
-            return;
+    /** The owner sends nothing before it has the answer, so no byte of the tunnel was read yet. */
+    private void serve(Tunnel.Request request, StallWatch watch) throws IOException {
+        try (Tunnel tunnel = new Tunnel(connection)) {
+            Runnable serving;
+            try (InFlightReceives.Receive _ = receives.enter(request.hello().volume(), connection)) {
+                Optional<Refusal> refusal = admit(request.hello());
+                if (refusal.isPresent()) {
+                    throw new IOException(refusal.get().detail());
+                }
+                serving = tunnels.take(request, tunnel);
+            } catch (IOException refused) {
+                refuse(watch, Refusal.Reason.IO, Failure.describe(refused));
+                return;
+            }
+            try {
+                answer(new Answer.Accept(Optional.empty(), Optional.empty()));
+            } finally {
+                serving.run();
+            }
         }
-        answer(new Answer.Accept(Optional.empty(), Optional.empty()));
-        if (!offer.isQuestion()) {
-            Chunks.In content = new Chunks.In(new WatchedInput(in, watch).asData(), taken::set);
-            memories.get().folder().receive(hello.guest(), hello.snapshot(), content);
-            answer(new Answer.Stored(hello.snapshot(), taken.get()));
-        }
-        awaitEnd(watch);
     }
 
     private void receive(Hello hello, DataInputStream in, StallWatch watch, InFlightReceives.Receive receive)
@@ -136,7 +140,6 @@ final class Receiver {
         }
         Optional<String> base;
         Optional<Resumable> rest;
-        memories.ifPresent(taker -> taker.disksArrive(hello));
         try {
             newer.keep(hello.volume(), hello.epoch(), hello.bases(), hello.ancestor())
                     .ifPresent(aside -> events.accept(new ReceiveEvent.Kept(hello, aside)));

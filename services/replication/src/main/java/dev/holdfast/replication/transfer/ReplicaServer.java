@@ -12,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -65,7 +64,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
         listening.bind(config.address());
     }
 
-    /** One that takes no memories of machines. */
+    /** One that takes replicas alone. */
     public static ReplicaServer start(
             Config config,
             VolumeDriver driver,
@@ -73,7 +72,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
             InFlightReceives receives,
             Consumer<ReceiveEvent> events)
             throws IOException {
-        return start(config, driver, floors, receives, Optional.empty(), events);
+        return start(config, driver, floors, receives, Tunnel.Taker.NONE, events);
     }
 
     /**
@@ -88,12 +87,12 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
             VolumeDriver driver,
             ReplicaFloors floors,
             InFlightReceives receives,
-            Optional<MemoryTaker> memories,
+            Tunnel.Taker tunnels,
             Consumer<ReceiveEvent> events)
             throws IOException {
         NewerReplica newer = new NewerReplica(driver);
         ReplicaServer server = new ReplicaServer(
-                config, from -> new Receiver(config, driver, newer, floors, receives, memories, events, from), events);
+                config, from -> new Receiver(config, driver, newer, floors, receives, tunnels, events, from), events);
         // Not a virtual one: once in some hundred closes, JDK 25 then leaves the socket open to connections nobody takes.
         Thread.ofPlatform().daemon().name("replica-server").start(server::accept);
         return server;

@@ -49,12 +49,12 @@ final class Wire {
         });
     }
 
-    static void write(DataOutputStream out, MemoryOffer offer) throws IOException {
+    static void write(DataOutputStream out, Tunnel.Request request) throws IOException {
         frame(out, fields -> {
-            fields.writeByte('M');
-            fields(fields, offer.hello());
-            text(fields, offer.host());
-            fields.writeLong(offer.bytes());
+            fields.writeByte('T');
+            fields(fields, request.hello());
+            text(fields, request.kind().name());
+            fields.writeLong(request.number());
         });
     }
 
@@ -79,7 +79,8 @@ final class Wire {
             int type = fields.readUnsignedByte();
             return switch (type) {
                 case 'H' -> hello(fields, true);
-                case 'M' -> new MemoryOffer(hello(fields, false), text(fields), fields.readLong());
+                case 'T' -> new Tunnel.Request(hello(fields, false), Tunnel.Kind.valueOf(text(fields)), fields.readLong());
+                case 'M' -> throw new Garbage("this node's release migrates live, and takes no saved memory");
                 default -> throw new Garbage("the first frame is not a hello");
             };
         } catch (Garbage e) {

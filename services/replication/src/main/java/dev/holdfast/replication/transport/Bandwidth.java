@@ -52,4 +52,9 @@ public final class Bandwidth {
         paidUntil += Math.round(bytes * NS_PER_S / bytesPerSecond.getAsLong());
         return Duration.ofNanos(Math.max(0, paidUntil - now));
     }
+
+    /** The largest number if there is no limit. */
+    public long bytesPerSecond() {
+        return bytesPerSecond.orElse(Long.MAX_VALUE);
+    }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.Ancestor;
 import dev.holdfast.core.volume.ReplicaFloor;
-import dev.holdfast.qemu.monitor.MemoryFolder;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.replication.transport.Route;
@@ -24,7 +23,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -425,80 +423,17 @@ class TransferTest {
         assertThat(first.get(30, TimeUnit.SECONDS)).isInstanceOf(SendOutcome.Stored.class);
     }
 
-    @Test
-    void theMemoryOfAMachineGoesTheSameWayAndIsDroppedWhenOtherDisksCome() throws Exception {
-        MemoryFolder source = new MemoryFolder(folder.resolve("a/memories"));
-        MemoryFolder there = new MemoryFolder(folder.resolve("b/memories"));
-        Path memory = save(source, 3_000_000);
-        StoredSnapshot disks = owner.snapshot(1, 1);
-        ReplicaServer server = serve(target, "b", LONG, Optional.of(new MemoryTaker(there, () -> "host")));
-        MemorySender sender = new MemorySender(LONG, LONG);
-
-        assertThat(sender.ask(address(server), offer("", "host"))).isEmpty();
-        assertThat(sender.send(address(server), offer(disks.id(), "host"), memory, LONG)).isEmpty();
-        send(server, disks, 1);
-        Path arrived = there.folder().resolve(Store.GUEST + ".arrived");
-        assertThat(arrived).hasSize(Files.size(memory) + disks.id().length() + 1);
-        assertThat(Files.getPosixFilePermissions(arrived)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-
-        send(server, owner.snapshot(1, 2), 1);
-        assertThat(there.folder()).isEmptyDirectory();
-    }
-
-    @Test
-    void aTargetThatCannotGoOnWithAMemorySaysSoBeforeItIsSaved() throws Exception {
-        MemoryFolder there = new MemoryFolder(folder.resolve("b/memories"));
-        MemorySender sender = new MemorySender(LONG, LONG);
-
-        assertThat(sender.ask(address(serve(target, LONG)), offer("", "host"))).contains("this node does not accept saved memory");
-        ReplicaServer other = serve(target, "b", LONG, Optional.of(new MemoryTaker(there, () -> "other")));
-        assertThat(sender.ask(address(other), offer("", "host")))
-                .contains("this node has another QEMU, kernel or processor");
-    }
-
-    @Test
-    void aMemoryThatIsCutOnItsWayIsNotKept() throws Exception {
-        MemoryFolder there = new MemoryFolder(folder.resolve("b/memories"));
-        Path memory = save(new MemoryFolder(folder.resolve("a/memories")), 3_000_000);
-        ReplicaServer server = serve(target, "b", LONG, Optional.of(new MemoryTaker(there, () -> "host")));
-        try (Way.Broken broken = way().broken(server, 1_000_000, true)) {
-            assertThat(new MemorySender(LONG, LONG).send(broken.route(), offer("s1", "host"), memory, LONG)).isPresent();
-        }
-        assertThat(receives.killAll(Store.GUEST, LONG)).isTrue();
-
-        assertThat(there.folder()).isEmptyDirectory();
-    }
-
-    private static Path save(MemoryFolder source, int bytes) throws IOException {
-        try (OutputStream out = source.save(new MemoryFolder.Label(Store.GUEST, 1, "host", "machine"), bytes)) {
-            out.write(new byte[bytes]);
-        }
-        source.saved(Store.GUEST);
-        return source.leaving(Store.GUEST, 1).orElseThrow().file();
-    }
-
-    private static MemoryOffer offer(String snapshot, String host) {
-        return new MemoryOffer(
-                new Hello(Store.GUEST, 1, "a", Store.LIFE, "b", Store.LIFE, snapshot, List.of()), host, 1_000_000);
-    }
-
     ReplicaServer serve(Store store, Duration stall) throws IOException {
         return serve(store, "b", stall);
     }
 
     private ReplicaServer serve(Store store, String node, Duration stall) throws IOException {
-        return serve(store, node, stall, Optional.empty());
-    }
-
-    private ReplicaServer serve(Store store, String node, Duration stall, Optional<MemoryTaker> memories)
-            throws IOException {
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         ReplicaServer server = ReplicaServer.start(
                 new ReplicaServer.Config(any, node, Store.LIFE, stall),
                 store.driver,
                 store.floors,
                 receives,
-                memories,
                 events::add);
         open.add(server);
         return server;

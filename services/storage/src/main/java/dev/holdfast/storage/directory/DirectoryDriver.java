@@ -3,6 +3,7 @@ package dev.holdfast.storage.directory;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.ChangeNotes;
+import dev.holdfast.storage.capture.ImageScan;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Reflink;
 import dev.holdfast.storage.image.Standby;
@@ -10,6 +11,7 @@ import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
@@ -154,6 +156,33 @@ public final class DirectoryDriver implements VolumeDriver {
         if (Entry.Image.isName(disk)) {
             notes.write(notes.describe(disk), written);
         }
+    }
+
+    @Override
+    public void machineArrived(String guest, String disk, String mark, String snapshot, BitSet written) throws IOException {
+        GuestVolume volume = volume(guest);
+        try (Closeable _ = volume.images.lock()) {
+            volume.imagesOf(snapshot).stream().filter(image -> image.path().equals(disk))
+                    .forEach(image -> volume.track(disk, new ImageWork.Tracking(mark, new ImageScan(image, written))));
+        }
+    }
+
+    @Override
+    public Path mirrors() {
+        return folder.resolve(MirrorStore.FOLDER);
+    }
+
+    @Override
+    public void prepareMirrors() throws IOException {
+        Durable.createDirectory(mirrors());
+    }
+
+    @Override
+    public void discardLive(String guest) throws IOException {
+        withLive(guest, live -> {
+            live.discard();
+            return null;
+        });
     }
 
     @Override

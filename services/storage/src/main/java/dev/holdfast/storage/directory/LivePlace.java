@@ -17,6 +17,7 @@ import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.PauseLimit;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.Steps;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,8 +25,13 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -158,22 +164,48 @@ final class LivePlace {
         if (!divergence(snapshot).same()) {
             return false;
         }
+        drop(snapshot, volume.imagesOf(snapshot).stream().collect(Collectors.toMap(image -> image, _ -> new BitSet())));
+        return true;
+    }
+
+    /** Disks whose changes since a snapshot are noted are kept as its standby images. */
+    void discard() throws IOException {
+        if (!Files.isDirectory(layout.live(), NOFOLLOW_LINKS)) {
+            return;
+        }
+        for (StoredSnapshot stored : store.all().reversed()) {
+            Map<Image, BitSet> noted = new HashMap<>();
+            for (Image image : volume.imagesOf(stored.id())) {
+                if (layout.live().resolve(image.path()).toFile().length() == image.size()) {
+                    Optional.ofNullable(new ChangeNotes(layout).read(image.path()).get(ImageWork.markOf(stored.snapshot())))
+                            .ifPresent(changed -> noted.put(image, changed));
+                }
+            }
+            if (!noted.isEmpty()) {
+                drop(stored.id(), noted);
+                return;
+            }
+        }
+        drop("", Map.of());
+    }
+
+    private void drop(String snapshot, Map<Image, BitSet> changed) throws IOException {
         Durable.createDirectory(layout.partial());
         Path trash = layout.partial("dropped-live");
         FileTree.delete(trash);
-        List<Image> images = volume.imagesOf(snapshot);
         forgetChanges();
         Durable.rename(layout.live(), trash);
         steps.reached(Steps.Step.LIVE_DROPPED);
-        for (Image image : images) {
-            // Another name of the file, outside the volume, would change with it.
-            if (Files.getAttribute(trash.resolve(image.path()), "unix:nlink").equals(1)) {
-                new Standby(layout, volume.images, image).adopt(trash.resolve(image.path()));
-                volume.standby = snapshot;
+        try (ReadableSnapshot held = changed.isEmpty() ? null : volume.read(snapshot).orElse(null)) {
+            for (Image image : held == null ? Set.<Image>of() : changed.keySet()) {
+                // Another name of the file, outside the volume, would change with it.
+                if (Files.getAttribute(trash.resolve(image.path()), "unix:nlink").equals(1)) {
+                    new Standby(layout, volume.images, image).adopt(trash.resolve(image.path()), changed.get(image));
+                    volume.standby = snapshot;
+                }
             }
         }
         FileTree.delete(trash);
-        return true;
     }
 
     private void forgetChanges() throws IOException {

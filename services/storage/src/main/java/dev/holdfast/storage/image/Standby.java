@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -138,9 +139,18 @@ public final class Standby {
         Durable.sync(folder);
     }
 
-    /** Takes a file that is known to equal the image. */
-    public void adopt(Path file) throws IOException {
+    /** Takes a file that is known to equal the image, except in these blocks. */
+    public void adopt(Path file, BitSet changed) throws IOException {
         clear();
+        try (BlockFile disk = BlockFile.toWrite(file);
+                ImageReader reader = new ImageReader(store, image)) {
+            for (int block = changed.nextSetBit(0); block >= 0; block = changed.nextSetBit(block + 1)) {
+                disk.write(block, reader.read(block).limit(Blocks.length(image.size(), block)));
+                if (reader.pageOf(block).version(block) == Page.HOLE) {
+                    disk.discard(block, 1);
+                }
+            }
+        }
         Durable.sync(file);
         Durable.rename(file, raw);
         note(image::page);

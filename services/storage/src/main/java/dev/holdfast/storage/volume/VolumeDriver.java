@@ -55,6 +55,18 @@ public interface VolumeDriver {
     /** A machine writes no more; these are the blocks of a disk that it wrote since each of its {@link TrackedDisks#marks}. */
     default void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {}
 
+    /** A machine came by live migration. Its disk differs from that snapshot in these blocks, and where it wrote since the mark. */
+    default void machineArrived(String guest, String disk, String mark, String snapshot, BitSet written) throws IOException {}
+
+    /** Where the write logs of mirrors are, on the same storage as the volumes. There may be nothing yet. */
+    Path mirrors();
+
+    /** Makes that place. */
+    void prepareMirrors() throws IOException;
+
+    /** Deletes a live volume that holds nothing of its own. Its snapshots stay. Cut off, it can be done again. */
+    void discardLive(String guest) throws IOException;
+
     /** Does what makes a promotion of the newest replica quick. Nothing if there is a live volume. */
     default void standBy(String guest) throws IOException {}
 

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.zfs;
 
+import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
@@ -24,6 +25,7 @@ import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.command.ZfsFailed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -38,6 +40,7 @@ import java.util.function.Predicate;
 public final class ZfsDriver implements VolumeDriver {
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(60);
+    private static final String SURPLUS = "surplus";
 
     /**
      * @param dataset under which guests' datasets are made; made if needed, its pool must be there
@@ -86,6 +89,9 @@ public final class ZfsDriver implements VolumeDriver {
         ZfsDriver driver = new ZfsDriver(config, zfs, steps);
         driver.createWithParents(driver.root);
         driver.readers.sweep();
+        if (Files.exists(driver.mirrors())) {
+            new MirrorDataset(zfs, driver.root, driver.mirrors()).mountIfThere();
+        }
         for (String guest : driver.guests()) {
             Tidying.atOpen(driver.datasets(guest));
         }
@@ -349,6 +355,25 @@ public final class ZfsDriver implements VolumeDriver {
     @Override
     public boolean dropLiveHeldBy(String guest, String snapshot) throws IOException {
         return withLive(guest, live -> live.dropHeldBy(snapshot));
+    }
+
+    @Override
+    public void discardLive(String guest) throws IOException {
+        deleteAside(guest, SURPLUS);
+        if (hasLive(guest)) {
+            setAside(guest, SURPLUS, new Divergence(Optional.empty(), 0, false));
+            deleteAside(guest, SURPLUS);
+        }
+    }
+
+    @Override
+    public Path mirrors() {
+        return config.mounts().resolve(MirrorStore.FOLDER);
+    }
+
+    @Override
+    public synchronized void prepareMirrors() throws IOException {
+        new MirrorDataset(zfs, root, mirrors()).create();
     }
 
     @Override

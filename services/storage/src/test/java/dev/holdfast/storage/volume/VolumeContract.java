@@ -9,6 +9,7 @@ import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.FileTrees;
+import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Promotion;
@@ -68,6 +69,34 @@ public abstract class VolumeContract {
         assertThat(content(target)).isEqualTo(content(owner));
         assertThat(ids(target.driver.replicas(Store.GUEST))).hasSize(2).contains(base.get());
         assertThat(target.driver.snapshots(Store.GUEST)).isEmpty();
+    }
+
+    @Test
+    void theVolumeThatALiveMigrationLeavesIsDiscardedAndIncrementsGoOn() throws Exception {
+        Files.writeString(owner.live().resolve("chart"), "first");
+        String first = owner.snapshot(1, 1).id();
+        target.receiveWhole(owner.stream(Optional.empty(), first));
+        new MirrorStore(target.driver, Store.GUEST).noteMigration(2);
+        target.driver.promote(Store.GUEST, new LiveOrigin(2, Store.LIFE, first));
+        Files.writeString(target.live().resolve("chart"), "given up");
+        target.driver.discardLive(Store.GUEST);
+        target.driver.promote(Store.GUEST, new LiveOrigin(3, Store.LIFE, first));
+        assertThat(target.live().resolve("chart")).hasContent("first");
+
+        Files.writeString(owner.live().resolve("chart"), "on both");
+        Files.writeString(target.live().resolve("chart"), "moved");
+        String second = target.snapshot(3, 1).id();
+        assertThat(target.driver.bases(Store.GUEST, second)).contains(first);
+        owner.receiveWhole(target.stream(Optional.of(first), second));
+        assertThat(owner.live().resolve("chart")).hasContent("on both");
+        owner.driver.discardLive(Store.GUEST);
+        owner.driver.discardLive(Store.GUEST);
+        owner.promote(4);
+
+        assertThat(content(owner)).isEqualTo(content(target));
+        assertThat(owner.driver.asides(Store.GUEST)).isEmpty();
+        assertThat(new MirrorStore(open("b").driver, Store.GUEST).lastMigration()).isEqualTo(2);
+        assertThat(target.driver.guests()).containsExactly(Store.GUEST);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.holdfast.view.cost;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.fold.Fold;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
@@ -14,6 +15,13 @@ import java.time.Duration;
 final class Arrival {
 
     private Arrival() {}
+
+    /** A live migration ends as a move without it does. */
+    static OperatorCommand.Request cold(OperatorCommand.Request request) {
+        return request instanceof OperatorCommand.Switchover move
+                ? new OperatorCommand.Switchover(move.guest(), move.to(), true, 0)
+                : request;
+    }
 
     /** The state after that switchover; the one after its request if the guest does not move now. */
     static ClusterState after(DryRun run, String guest) {

@@ -48,7 +48,7 @@ public final class Costs {
     }
 
     private Cost cost() {
-        DryRun run = plan.request() == null ? null : DryRun.of(before, plan.request());
+        DryRun run = plan.request() == null ? null : DryRun.of(before, Arrival.cold(plan.request()));
         // A node that is not live cannot be drained, and is stopped all the same.
         boolean isRefusedByCluster = run != null && plan.effect() != Effect.STOP && run.isRefused();
         Map<String, String> unprotected =

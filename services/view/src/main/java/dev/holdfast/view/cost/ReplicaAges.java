@@ -30,6 +30,14 @@ final class ReplicaAges {
 
     /** Says so if a failover would wait for a person to accept the loss. */
     Optional<String> tooOld(ClusterState state, GuestState guest, Set<String> without) {
+        if (guest.completeMirror()
+                .filter(mirror -> !without.contains(mirror.node()))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        if (guest.spec().replication().isSynchronous() && guest.spec().maxDataLoss() == null) {
+            return Optional.of("no mirror that is in sync would be left");
+        }
         return newest(state, guest, without)
                 .filter(replica -> isTooOld(guest, replica))
                 .map(replica -> says(replica) + ", more than maxDataLoss "

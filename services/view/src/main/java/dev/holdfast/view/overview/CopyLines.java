@@ -50,6 +50,9 @@ public final class CopyLines {
     public static String note(CopyLine line) {
         List<String> notes = new ArrayList<>();
         Replication replication = line.guest().replication();
+        if (line.guest().openMigration().filter(open -> open.target().node().equals(line.target())).isPresent()) {
+            notes.add(line.guest().migration().toString());
+        }
         if (line.last() != null && line.last().reason() != null) {
             notes.add(line.last().reason());
         }

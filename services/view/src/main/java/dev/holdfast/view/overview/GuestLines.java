@@ -90,7 +90,8 @@ public final class GuestLines {
         String runner = guest.phase() instanceof GuestPhase.Running running ? running.runner().node() : null;
         return guest.replicas().entrySet().stream()
                 .filter(replica -> !replica.getKey().equals(runner))
-                .map(replica -> replica.getKey() + " " + age(overview, replica.getValue())
+                .map(replica -> replica.getKey() + " "
+                        + (overview.isMirrored(guest) && guest.isMirroredOn(replica.getKey()) ? "in sync" : age(overview, replica.getValue()))
                         + (guest.spec().replication().isTarget(replica.getKey()) ? "" : " (not a target)"))
                 .collect(Collectors.joining(", "));
     }
@@ -121,6 +122,9 @@ public final class GuestLines {
         if (guest.waiting() != null) {
             return GuestFindings.waiting(guest.waiting().reason(), overview.lastFailures().get(guest.name()))
                     + refused(guest.waiting().refused());
+        }
+        if (guest.openMigration().isPresent()) {
+            return guest.migration().toString();
         }
         if (guest.supervised().maintenance() != null) {
             return SupervisionFindings.maintenance(overview.state(), guest);
@@ -155,6 +159,12 @@ public final class GuestLines {
             return "started " + Span.of(overview.elapsed(running.since())) + " ago, has " + DurationText.of(within)
                     + " to answer (probe.startWithin)" + (before == null ? "" : "; " + before);
         }
+        if (GuestFindings.lacksMirror(guest)) {
+            return GuestFindings.mirror(guest);
+        }
+        if (guest.migration() != null && guest.migration().failure() != null && guest.runners().contains(guest.migration().source())) {
+            return guest.migration().toString();
+        }
         return before != null ? before : network(overview, guest);
     }
 
@@ -181,6 +191,8 @@ public final class GuestLines {
                         .map(replica -> replica(overview, replica))
                         .toList())
                 .and("rpoMs", overview.recoveryPoint(guest).orElse(null))
+                .and("mirroredOn", overview.isMirrored(guest) ? guest.mirror().node() : null)
+                .and("migration", guest.openMigration().map(open -> open.stage()).orElse(null))
                 .and("replicationPaused", guest.replication().isPaused())
                 .and("waiting", guest.waiting() == null ? null : guest.waiting().reason())
                 .and("refused", guest.waiting() == null ? List.of() : guest.waiting().refused())

@@ -128,6 +128,9 @@ public record Overview(
      * there is none of this run yet, or if it does not run.
      */
     public Optional<Duration> recoveryPoint(GuestState guest) {
+        if (isMirrored(guest)) {
+            return Optional.of(Duration.ZERO);
+        }
         return guest.phase() instanceof GuestPhase.Running running
                 ? guest.replicas().entrySet().stream()
                         .filter(replica -> !replica.getKey().equals(running.runner().node()))
@@ -137,5 +140,11 @@ public record Overview(
                         .flatMap(copy -> age(copy).stream())
                         .min(Duration::compareTo)
                 : Optional.empty();
+    }
+
+    /** Whether it runs, and a second live node has every write by now. */
+    public boolean isMirrored(GuestState guest) {
+        return isCurrent() && guest.phase() instanceof GuestPhase.Running
+                && guest.completeMirror().filter(mirror -> state().node(mirror.node()).isLive()).isPresent();
     }
 }

@@ -46,11 +46,12 @@ public final class TransfersUnderWay {
             case TransferUnderWay transfer -> newest.put(new Way(transfer.guest(), transfer.target()), transfer);
             case ReplicaReport.Replicated arrived -> newest.remove(new Way(arrived.guest(), arrived.node()));
             case ReplicaReport.ReplicationFailed failed -> newest.remove(new Way(failed.guest(), failed.target()));
+            case ReplicaReport.MigrationReport over -> newest.keySet().removeIf(way -> way.guest().equals(over.guest()));
             default -> { }
         }
     }
 
-    Optional<TransferUnderWay> to(String guest, String target) {
+    public Optional<TransferUnderWay> to(String guest, String target) {
         return Optional.ofNullable(newest.get(new Way(guest, target)));
     }
 }

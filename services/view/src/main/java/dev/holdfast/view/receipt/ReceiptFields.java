@@ -4,6 +4,7 @@ import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.view.journal.WhyFields;
 import dev.holdfast.view.output.Fields;
@@ -36,6 +37,7 @@ public final class ReceiptFields {
                 .and("powerCut", receipt.powerCut().map(ReceiptFields::powerCut).orElse(null))
                 .and("dataLossMs", receipt.loss().window())
                 .and("snapshot", snapshot(receipt.loss()))
+                .and("mirrorDecision", receipt.mirror().map(Mirror::decision).orElse(null))
                 .and("intervalMs", receipt.loss().interval())
                 .and("maxDataLossMs", receipt.loss().limit())
                 .and("rule", receipt.proof().rule().name())

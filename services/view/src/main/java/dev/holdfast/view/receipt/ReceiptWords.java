@@ -8,6 +8,7 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.view.output.Size;
@@ -169,6 +170,11 @@ public final class ReceiptWords {
     /** What the data-loss window means. */
     static String lossMeans(Receipt receipt) {
         Receipt.Loss loss = receipt.loss();
+        if (loss.isNothing() && receipt.mirror().isPresent()) {
+            Mirror proof = receipt.mirror().get();
+            return "Nothing was lost: decision " + proof.decision() + " says \"" + proof + "\" (generation " + proof.generation()
+                    + "), and no write was acknowledged without it since.";
+        }
         if (loss.isNothing()) {
             return loss.snapshot() == null
                     ? "Nothing was lost: the guest continued with its newest data."
@@ -193,7 +199,8 @@ public final class ReceiptWords {
         }
         return "Node " + kept.node() + " came back and " + (kept.aside().isEmpty()
                 ? "had no unreplicated data."
-                : "kept its unreplicated data as '" + kept.aside() + "', " + Size.of(kept.bytes()) + " ("
+                : (receipt.mirror().isPresent() ? "kept its old volume as '" : "kept its unreplicated data as '")
+                        + kept.aside() + "', " + Size.of(kept.bytes()) + " ("
                         + second(kept.line().at()) + ").");
     }
 

@@ -21,6 +21,11 @@ public final class Content {
         return new Content(this, writes + 1);
     }
 
+    /** Whether it is the very next write. */
+    boolean follows(Content other) {
+        return parent == other;
+    }
+
     /** Whether everything the other one holds is here. */
     public boolean holds(Content other) {
         Content here = this;

@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Replication of one life: snapshots of what it runs, increments to the others, and orders about volumes (R11). */
 public final class Replication {
@@ -51,6 +52,7 @@ public final class Replication {
     private final World world;
     private final VolumeOrders orders;
     private final Map<String, StartGuest> owned = new HashMap<>();
+    private final Map<String, MirroredRun> machines = new HashMap<>();
     /** Per guest the epoch under which it is not copied by the plan. */
     private final Map<String, Long> held = new HashMap<>();
 
@@ -84,9 +86,19 @@ public final class Replication {
         }
         if (runs(start)) {
             life.in(FIRST, () -> replicate(start));
+            if (start.spec().machine() != null && machine(start.guest(), start.epoch()) == null) {
+                machines.put(start.guest(), new MirroredRun(life, start));
+                machines.get(start.guest()).tick();
+            }
         } else if (world.now() < world.chaosEnds() + 600 * Chance.SECOND) {
             life.in(LOOK, () -> awaitRunning(start));
         }
+    }
+
+    /** Null unless that run is of a machine, and has begun here. */
+    MirroredRun machine(String guest, long epoch) {
+        MirroredRun run = machines.get(guest);
+        return run != null && run.start.epoch() == epoch ? run : null;
     }
 
     private boolean runs(StartGuest start) {
@@ -103,7 +115,11 @@ public final class Replication {
         life.in(start.spec().replication().interval().toNanos(), () -> replicate(start));
     }
 
-    private void copy(StartGuest start) {
+    void copy(StartGuest start) {
+        MirroredRun run = machine(start.guest(), start.epoch());
+        if (run == null ? start.incoming() != null : run.handover.holdsSnapshots()) {
+            return;
+        }
         Snapshot snapshot = snapshot(start.guest(), start.epoch(), false);
         for (Machine target : world.machines) {
             String key = start.guest() + "/" + target.name;
@@ -111,6 +127,9 @@ public final class Replication {
                 feeding.merge(key, 1, Integer::sum);
                 send(start.guest(), snapshot, target, (arrived, why) -> {
                     feeding.merge(key, -1, Integer::sum);
+                    if (arrived && run != null) {
+                        run.arrived(target.name, snapshot);
+                    }
                     if (!arrived && owned.get(start.guest()) == start) {
                         life.replicaReports.file(new ReplicaReport.ReplicationFailed(
                                 start.guest(), machine.name, life.incarnation(), target.name, why, 1, snapshot, null));
@@ -146,6 +165,7 @@ public final class Replication {
                 machine.clock.witness(), machine.name, life.incarnation());
         volume.store(new Volume.Stored(snapshot, volume.live));
         if (!last) {
+            Optional.ofNullable(machine(guest, epoch)).ifPresent(run -> run.beforeSnapshot(sequence));
             world.wrote(guest, machine);
         }
         life.replicaReports.file(new ReplicaReport.SnapshotTaken(
@@ -226,7 +246,7 @@ public final class Replication {
         });
     }
 
-    private boolean admitted(String guest, ReplicaFloor asked) {
+    boolean admitted(String guest, ReplicaFloor asked) {
         ReplicaFloor present = machine.disk.replicaFloors.get(guest);
         if (world.parts.floorForbids(present, asked)) {
             return false;
@@ -287,6 +307,7 @@ public final class Replication {
             world.rule("R11_ORDER_REFUSED");
             return "the epoch is not higher";
         }
+        machine.disk.volume(guest).twinOf = 0;
         for (Receive receive : receives) {
             receive.killed |= receive.guest.equals(guest);
         }
@@ -300,7 +321,7 @@ public final class Replication {
     private void replicateFinal(GuestEvent.ReplicateFinal order) {
         StartGuest start = owned.get(order.guest());
         boolean nothing = machine.disk.volume(order.guest()).live == null;
-        boolean older = start != null && start.epoch() != order.epoch();
+        boolean older = start != null && start.epoch() > order.epoch();
         if (older || inUse(order.guest()) || nothing || machine.poolGivesNothing) {
             notReplicated(order, "no snapshot of the stopped volume could be taken", 1);
             return;

@@ -4,7 +4,10 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /** What one machine holds of one guest: perhaps a live volume, and snapshots taken here or received. */
 public final class Volume {
@@ -19,6 +22,16 @@ public final class Volume {
 
     public Content live;
     Origin origin;
+    /** Takes each write of the machine that runs on it, and acknowledges it; null if a write counts at once. */
+    public Consumer<Content> relay;
+    /** Whether its machine stands still for a live migration. */
+    public boolean isPaused;
+    /** The epoch whose writes on another node go to live too; 0 for none. */
+    public long twinOf;
+    /** The epoch of the last live migration that live took part in. */
+    long migration;
+    /** By epoch and generation. */
+    final Map<String, MirrorLog> logs = new LinkedHashMap<>();
     private final List<Stored> snapshots = new ArrayList<>();
 
     Volume image() {

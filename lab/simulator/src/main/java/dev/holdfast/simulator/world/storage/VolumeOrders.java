@@ -3,11 +3,13 @@ package dev.holdfast.simulator.world.storage;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.ReplicaFloor.Purpose;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.VolumeChange;
+import dev.holdfast.simulator.mutation.Parts;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.Machine;
 import dev.holdfast.simulator.world.World;
@@ -49,6 +51,8 @@ final class VolumeOrders {
             refusal = "the newest is too old";
         } else if (refusal == null && replication.inUse(guest)) {
             refusal = "in use";
+        } else if (refusal == null && order.mirror() != null && logOf(order, volume) == null) {
+            refusal = Mirror.UNUSABLE + "it is missing";
         }
         if (refusal != null) {
             failed(order, refusal);
@@ -69,11 +73,19 @@ final class VolumeOrders {
                     cutShort(order);
                     return;
                 }
-                volume.live = newest.content();
+                volume.live = order.mirror() == null || world.parts.slips(Parts.Slip.STARTED_BEFORE_REPLAY)
+                        ? newest.content()
+                        : logOf(order, volume).replayOnto(newest, order.mirror().epoch());
                 volume.origin = new Volume.Origin(order.epoch(), order.incarnation(), newest.snapshot().id());
                 promoted(order, newest.snapshot());
             });
         });
+    }
+
+    private MirrorLog logOf(GuestEvent.PromoteReplica order, Volume volume) {
+        return world.parts.slips(Parts.Slip.GENERATION_NOT_COMPARED)
+                ? volume.logs.values().stream().findFirst().orElse(null)
+                : volume.logs.get(order.mirror().base().epoch() + "-" + order.mirror().generation());
     }
 
     /** Ends half-way: the services die, or the storage fails. */
@@ -100,7 +112,9 @@ final class VolumeOrders {
 
     void setAside(GuestEvent.SetAside order) {
         String guest = order.guest();
-        String refusal = replication.gate(guest, new ReplicaFloor(order.epoch(), Purpose.SET_ASIDE, order.incarnation()));
+        String refusal = VolumeRule.isBeforeMigration(order, machine.disk.volume(guest).migration)
+                ? "the volume is of a later live migration"
+                : replication.gate(guest, new ReplicaFloor(order.epoch(), Purpose.SET_ASIDE, order.incarnation()));
         if (refusal == null && replication.inUse(guest)) {
             refusal = "in use";
         }
@@ -111,7 +125,7 @@ final class VolumeOrders {
             Volume volume = machine.disk.volume(guest);
             world.invariants.volume(new VolumeChange.SetAside(guest, machine.name, order.epoch(), replication.inUse(guest)));
             Volume.Stored promoted = order.promoted() == null ? null : volume.find(order.promoted());
-            boolean diverged = volume.live != null && (promoted == null || !promoted.content().holds(volume.live));
+            boolean diverged = volume.live != null && order.surplus() == 0 && (promoted == null || !promoted.content().holds(volume.live));
             volume.live = null;
             volume.origin = null;
             life.replicaReports.file(new ReplicaReport.SetAsideDone(

@@ -241,6 +241,12 @@ final class AlertConditions {
             add(own(Kind.REPLICATION, guest), AlertWords.replication(guest), USUAL);
             return;
         }
+        if (GuestFindings.lacksMirror(guest)) {
+            add(
+                    own(Kind.REPLICATION, guest),
+                    "Guest " + guest.name() + " has no mirror in sync, so only one node has its newest data",
+                    USUAL);
+        }
         copies.getOrDefault(guest.name(), Map.of()).forEach((name, behind) -> {
             NodeState node = state.node(name);
             if (node.isLive() && !node.maintenance() && GuestFindings.isLate(guest, name, behind)) {

@@ -20,6 +20,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
@@ -107,7 +108,9 @@ public final class Fencing implements Stage {
         boolean failing = guest != null
                 && guest.phase() instanceof GuestPhase.Stopping stopping
                 && stopping.failing();
-        return stopped.asked() && !failing ? Ending.ASKED : Ending.FAILED;
+        // The source of a live migration ends by itself.
+        boolean migrates = guest != null && guest.openMigration().filter(open -> open.stage() == Migration.Stage.COPYING).isPresent();
+        return (stopped.asked() || migrates) && !failing ? Ending.ASKED : Ending.FAILED;
     }
 
     /** R6: K other voters proved a silence of T. */

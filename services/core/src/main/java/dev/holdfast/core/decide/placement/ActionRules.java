@@ -72,7 +72,9 @@ public final class ActionRules {
     /** The log of a guest that does not run is where it was started last. */
     private static Runner runner(ClusterState state, GuestState guest, GuestAction action) {
         if (!guest.runners().isEmpty()) {
-            return guest.runners().getLast();
+            return guest.isPassiveOn(guest.runners().getLast().node())
+                    ? guest.runners().getFirst()
+                    : guest.runners().getLast();
         }
         if (action != GuestAction.LOG || guest.discharged().isEmpty()) {
             return null;

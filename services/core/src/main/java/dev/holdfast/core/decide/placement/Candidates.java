@@ -42,6 +42,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         }
         ranked.sort(ReadinessRules.readyFirst(state, guest)
                 .thenComparing(untriedFirst(guest))
+                .thenComparing(node -> !guest.isMirroredOn(node))
                 .thenComparing(byFreshness(guest))
                 .thenComparing(askedFirst(guest))
                 .thenComparing(byPreference(state, guest)));

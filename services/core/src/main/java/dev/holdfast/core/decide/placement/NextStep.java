@@ -15,6 +15,7 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The next step of one guest towards what its owner wants, by the present state alone. Only guests on the {@link Agenda} are asked. */
 public final class NextStep {
@@ -26,6 +27,10 @@ public final class NextStep {
 
     /** Takes one step. False if there is none to take now. */
     public static boolean take(Turn turn, GuestState guest) {
+        if (guest.openMigration().isPresent()) {
+            return Migrations.step(turn, guest)
+                    || !guest.isWanted() && guest.phase() instanceof GuestPhase.Running running && whenRunning(turn, guest, running);
+        }
         return GuestMaintenance.expire(turn, guest) || switch (guest.phase()) {
             case GuestPhase.Idle idle -> whenIdle(turn, guest);
             case GuestPhase.Promoting p -> voidIfFound(turn, guest, p.node()) || voidUnlessActing(turn, guest, p);
@@ -188,6 +193,16 @@ public final class NextStep {
             return false;
         }
         String cutOff = GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
+        if (guest.mirror() != null && setAsideSuperseded(turn, guest, runner)) {
+            return true;
+        }
+        // A pool that drives its guests away may not take the writes of a live migration.
+        if (Migrations.isPossible(guest, runner) && !Pools.drivesAway(turn.state().node(runner.node()))) {
+            return Migrations.begin(turn, guest, runner, target);
+        }
+        if (guest.surplus().containsKey(target) && guest.mayRunOn(target)) {
+            return false;
+        }
         return stop(turn, guest, runner, cutOff == null ? move.purpose().to(target) : Move.switchover(target, cutOff));
     }
 
@@ -202,6 +217,10 @@ public final class NextStep {
         if (candidates.best() == null) {
             return waits(turn, guest, runner.node() + " is " + node.closed() + " and no node can take the guest",
                     candidates.refused());
+        }
+        Optional<String> failed = Migrations.failure(turn.state(), guest, runner);
+        if (failed.isPresent()) {
+            return setAsideSuperseded(turn, guest, runner) || waits(turn, guest, failed.get(), List.of());
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.DRAIN, null)));
         return true;
@@ -238,12 +257,19 @@ public final class NextStep {
             boolean due = !other.equals(runner.node())
                     && node.liveness() == Liveness.LIVE
                     && !asked.equals(guest.asideAsked().get(other));
-            if (due) {
+            long surplus = guest.surplus().getOrDefault(other, 0L);
+            if (due && (surplus == 0 || mayDelete(guest, runner, other))) {
                 turn.decide(Rule.R11_PROMOTION, new GuestEvent.SetAside(
-                        guest.name(), runner.epoch(), other, node.incarnation(), guest.promotedFrom()));
+                        guest.name(), runner.epoch(), other, node.incarnation(), guest.promotedFrom(), null, surplus));
                 return true;
             }
         }
         return false;
+    }
+
+    /** Until the present run has a replica, what a live migration left is the newest second copy. */
+    private static boolean mayDelete(GuestState guest, Runner runner, String node) {
+        return !guest.mayRunOn(node)
+                && (guest.move() != null || guest.replicas().values().stream().anyMatch(copy -> copy.epoch() >= runner.epoch()));
     }
 }

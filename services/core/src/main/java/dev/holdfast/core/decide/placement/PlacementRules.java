@@ -1,7 +1,9 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.decide.membership.RoleRules;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
 import java.util.Comparator;
 import java.util.function.ToLongFunction;
 
@@ -28,9 +30,15 @@ public final class PlacementRules {
      * @param load how many guests a node would have
      */
     public static Comparator<String> order(ClusterState state, GuestState guest, ToLongFunction<String> load) {
-        return Comparator.<String>comparingLong(node -> guest.replicas().containsKey(node)
+        return Comparator.<String, Boolean>comparing(node -> !guest.isMirroredOn(node))
+                .thenComparingLong(node -> guest.replicas().containsKey(node)
                         ? -guest.replicas().get(node).epoch()
                         : 0)
                 .thenComparing(Candidates.byPreference(state, guest, load));
+    }
+
+    /** Whether the loss of the node would hold up the log for a moment. */
+    public static boolean leads(NodeState node) {
+        return RoleRules.leads(node);
     }
 }

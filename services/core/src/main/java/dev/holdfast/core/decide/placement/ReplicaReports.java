@@ -10,6 +10,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
 import dev.holdfast.core.volume.FoundBranch;
+import java.time.Duration;
 
 /** What replication reported. A promotion counts only for the outstanding (guest, epoch, incarnation): R11. */
 public final class ReplicaReports {
@@ -40,6 +41,8 @@ public final class ReplicaReports {
             case ReplicaReport.ReplicationFailed failed -> onReplicationFailed(turn, guest, failed);
             case ReplicaReport.SetAsideDone done -> onSetAside(turn, guest, done);
             case ReplicaReport.DropAsideDone done -> onDropped(turn, guest, done);
+            case ReplicaReport.MirrorReport mirror -> MirrorRules.hear(turn, guest, mirror);
+            case ReplicaReport.MigrationReport migration -> Migrations.hear(turn, guest, migration);
             case ReplicaReport.DiskSizes sizes -> turn.observe(state -> StorageFold.measured(state, sizes));
             case ReplicaReport.SetAsideFailed _, ReplicaReport.DropAsideFailed _, ReplicaReport.SnapshotDropped _,
                     ReplicaReport.TransferUnderWay _, ReplicaReport.DeletionReport _ -> { }
@@ -87,7 +90,7 @@ public final class ReplicaReports {
         if (isOutstanding(guest, report.node(), report)) {
             turn.decide(Rule.R11_PROMOTION, new GuestEvent.PromotionCompleted(
                     guest.name(), report.epoch(), report.node(), report.snapshot(),
-                    DataLoss.of(turn.state(), guest, report.snapshot())));
+                    guest.isMirroredOn(report.node()) ? Duration.ZERO : DataLoss.of(turn.state(), guest, report.snapshot())));
         }
     }
 
@@ -105,7 +108,9 @@ public final class ReplicaReports {
         if (outstanding) {
             turn.decide(Rule.R11_PROMOTION, new GuestEvent.AttemptVoid(guest.name(), report.node(), report.reason()));
             boolean anotherHasOne = !Candidates.of(turn.state(), guest, report.node()).ranked().isEmpty();
-            if (anotherHasOne) {
+            if (guest.isMirroredOn(report.node())) {
+                MirrorRules.notPromoted(turn, guest, report.reason());
+            } else if (anotherHasOne) {
                 turn.observe(state -> Observation.replicaGone(state, guest.name(), report.node()));
             }
         }

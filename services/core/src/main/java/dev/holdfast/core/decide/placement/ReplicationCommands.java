@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand.DropDivergent;
+import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -23,6 +24,9 @@ public final class ReplicationCommands {
         String obstacle = obstacle(turn.state(), guest);
         if (obstacle != null) {
             return Answer.no(obstacle);
+        }
+        if (guest.openMigration().filter(Migration::isBeforeSwitch).isPresent()) {
+            return Answer.no(guest.name() + " is migrating; ask again when it has arrived");
         }
         Runner runner = ((GuestPhase.Running) guest.phase()).runner();
         turn.decide(Rule.OPERATOR, new GuestEvent.ReplicateNow(

@@ -95,9 +95,13 @@ public final class Starts {
 
     /** Orders the start, and that its replication stays paused if it is: before the first snapshot is due. */
     static void order(Turn turn, GuestState guest, Runner runner, boolean newVolume) {
+        order(turn, guest, runner, newVolume, null);
+    }
+
+    static void order(Turn turn, GuestState guest, Runner runner, boolean newVolume, Runner incoming) {
         turn.decide(Rule.R8_POSSIBLE_RUNNERS, new GuestEvent.StartGuest(
                 guest.name(), runner.epoch(), runner.node(), runner.incarnation(), newVolume, guest.spec(),
-                guest.replacement(), guest.generationId()));
+                guest.replacement(), guest.generationId(), incoming));
         if (guest.replication().isPaused()) {
             ReplicationCommands.hold(turn, guest, runner, true);
         }
@@ -242,6 +246,9 @@ public final class Starts {
         if (usedUp(guest)) {
             return relocate(turn, guest, candidates);
         }
+        if (MirrorRules.promote(turn, guest, candidates)) {
+            return true;
+        }
         String awaited = GuestLinks.awaited(state, guest, best).orElse(null);
         if (awaited != null && !guest.lossAccepted()) {
             return NextStep.waits(turn, guest, awaited + " holds a newer replica than " + best + ", and its link may return in a moment",
@@ -254,10 +261,10 @@ public final class Starts {
                     + " to replication.targets, or accept the loss", candidates.refused());
         }
         Duration loss = DataLoss.of(state, guest, snapshot);
-        Duration most = guest.spec().maxDataLoss();
+        Duration most = guest.spec().lossLimit();
         boolean tooMuch = most != null && !guest.lossAccepted() && (loss == null || loss.compareTo(most) > 0);
         if (tooMuch) {
-            return NextStep.waits(turn, guest, "promoting " + best + " would lose "
+            return NextStep.waits(turn, guest, MirrorRules.whyNotPromoted(guest) + "promoting " + best + " would lose "
                     + (loss == null ? "an unknown time" : loss.toMillis() + " ms") + ", more than maxDataLoss "
                     + most.toMillis() + " ms; accept the loss or bring back " + guest.lastWriter().node(),
                     candidates.refused());

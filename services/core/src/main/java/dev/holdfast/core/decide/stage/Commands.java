@@ -12,6 +12,7 @@ import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.placement.Deletions;
 import dev.holdfast.core.decide.placement.DrillRule;
 import dev.holdfast.core.decide.placement.GuestMaintenance;
+import dev.holdfast.core.decide.placement.Migrations;
 import dev.holdfast.core.decide.placement.ReplicationCommands;
 import dev.holdfast.core.decide.placement.Restores;
 import dev.holdfast.core.decide.placement.SeenRule;
@@ -85,7 +86,8 @@ public final class Commands {
             case OperatorCommand.ResumeReplication _ -> onGuest(turn, command, guest -> ReplicationCommands.resume(turn, guest));
             case OperatorCommand.DropDivergent drop ->
                 onGuest(turn, command, guest -> ReplicationCommands.drop(turn, guest, drop, command.who(), command.why()));
-            case OperatorCommand.Switchover move -> onGuest(turn, command, guest -> switchover(turn, guest, move.to()));
+            case OperatorCommand.Switchover move -> onGuest(turn, command, guest -> switchover(turn, guest, move));
+            case OperatorCommand.CancelMove _ -> onGuest(turn, command, guest -> Migrations.cancel(turn, guest, command.who()));
         }
     }
 
@@ -186,7 +188,8 @@ public final class Commands {
         return Answer.yes("the loss of " + guest.name() + "'s newest data is accepted");
     }
 
-    private static Answer switchover(Turn turn, GuestState guest, String to) {
+    private static Answer switchover(Turn turn, GuestState guest, OperatorCommand.Switchover asked) {
+        String to = asked.to();
         if (guest.requested() == RequestedState.IGNORED) {
             return Answer.no(guest.name() + " is ignored; request that it is started first");
         }
@@ -221,7 +224,8 @@ public final class Commands {
                         + " and would go back at once; set nodes.failback=false first");
             }
         }
-        turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.SWITCHOVER, to)));
+        turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(
+                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, asked.cold(), asked.bytesPerSecond())));
         return Answer.yes(guest.name() + " moves" + (to == null ? "" : " to " + to));
     }
 

@@ -1,0 +1,202 @@
+package dev.holdfast.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.load.LoadReport;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.view.overview.TransfersUnderWay;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A mirrored machine under load loses no acknowledged row, whichever node dies, and whenever in a live migration. */
+@Order(102)
+@Tag("long")
+class MirrorIT {
+    private static final DemoGuest MACHINE = DemoGuest.ofKind("vm").orElseThrow();
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private TestCluster cluster;
+    private Runnable witness;
+
+    @BeforeEach
+    void start() {
+        cluster = VirtualMachineIT.machine();
+        witness = MACHINE.witness(cluster.machines().evidence());
+        cluster.beginLoad(MACHINE.load(cluster.machines().guestAddress(), "run"));
+    }
+
+    @AfterEach
+    void stop() {
+        try (TestCluster started = cluster) {
+            if (started != null) {
+                started.keepFromOthers();
+                witness.run();
+                started.proveSafety();
+            }
+        }
+    }
+
+    @Test
+    void itIsMirroredMigratedAndFailedOver() throws Exception {
+        cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
+        String mirror = awaitMirror();
+        assertThat(cluster.holdfast("status").text()).contains(mirror + " in sync");
+
+        beginSlowMigration();
+        cluster.holdfast(0, "guest", "switchover", "vm", "--cancel");
+        await("it stays", guest -> guest.move() == null);
+        assertThat(guest().migration().failure()).contains("cancelled");
+
+        VirtualMachineIT.type(cluster, "echo $((6 * 7)) > /tmp/memory");
+        assertThat(cluster.holdfast(0, "guest", "switchover", "vm", "--wait")).contains("runs on " + mirror);
+        assertThat(VirtualMachineIT.type(cluster, "echo is $(cat /tmp/memory)")).contains("is 42");
+        await("its old volume is gone", guest -> guest.liveCopies().size() == 1);
+        assertThat(guest().replication().branches()).isEmpty();
+
+        awaitMirror();
+        cluster.silenceAndKill(mirror);
+        cluster.awaitAnsweringElsewhere(mirror);
+        expectEveryRow();
+        assertThat(cluster.holdfast(0, "receipt", "vm").replaceAll("\\s+", " "))
+                .containsPattern("decision \\d+ says .mirror on . is in sync");
+        awaitMirror();
+        bringBack(mirror);
+
+        String source = cluster.owner();
+        beginSlowMigration();
+        cluster.kill(source);
+        cluster.awaitAnsweringElsewhere(source);
+        expectEveryRow();
+    }
+
+    @Test
+    @Tag("release")
+    void aLiveMigrationBearsTheLossOfEitherNodeAtEachStep() throws Exception {
+        for (Migration.Stage stage :
+                List.of(Migration.Stage.PREPARING, Migration.Stage.COPYING, Migration.Stage.SWITCHED)) {
+            for (boolean killsSource : List.of(true, false)) {
+                // Before the target has the disks, and after the end, only a mirror keeps every row.
+                cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
+                String target = awaitMirror();
+                String victim = killsSource ? cluster.owner() : target;
+                Path arrived = MachineSockets.of(
+                                cluster.processes().folder().node(target).run(), "vm")
+                        .arrived();
+                Files.deleteIfExists(arrived);
+                if (stage == Migration.Stage.COPYING) {
+                    beginSlowMigration();
+                } else {
+                    cluster.ask(new OperatorCommand.Switchover("vm", target)).orFailed();
+                }
+                assertThat(stage != Migration.Stage.SWITCHED
+                                || Waiting.until(() -> Files.exists(arrived), PATIENCE, Duration.ofMillis(1)))
+                        .isTrue();
+                cluster.kill(victim);
+                cluster.awaitLiveness(victim, Liveness.FENCED);
+                cluster.awaitAnsweringElsewhere(victim);
+                expectEveryRow();
+                bringBack(victim);
+            }
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void itsMirrorStopsHangsAndLosesPowerWithIt() throws Exception {
+        cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
+        String stopped = awaitMirror();
+        cluster.holdfast(0, "node", "stop", stopped, "--no-drain");
+        assertThat(cluster.events(MirrorEvent.MirrorChanged.class))
+                .filteredOn(event -> event.mirror().stage() == Mirror.Stage.LOST)
+                .noneMatch(event -> event.summary().contains("connection")
+                        || event.summary().contains("no answer"));
+        assertThat(awaitMirror()).isNotEqualTo(stopped);
+        bringBack(stopped);
+
+        cluster.holdfast(0, "guest", "set", "vm", "machine.disks=[{file: system.raw, size: 200MiB}]");
+        await("its disk has grown", guest -> guest.disks().getOrDefault("system.raw", 0L) == 200 << 20);
+
+        String silent = awaitMirror();
+        cluster.silenceAndKill(silent);
+        await("the third node mirrors it", guest -> guest.completeMirror().isPresent() && !guest.isMirroredOn(silent));
+        bringBack(silent);
+
+        awaitMirror();
+        String owner = cluster.owner();
+        cluster.kill("a", "b", "c");
+        Stream.of("a", "b", "c").filter(node -> !node.equals(owner)).forEach(cluster::start);
+        cluster.await(
+                "it runs without its node",
+                Duration.ofMinutes(8),
+                () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
+        expectEveryRow();
+
+        cluster.holdfast(0, "guest", "set", "vm", "replication.mode=snapshots");
+        Path relay = MachineSockets.of(
+                        cluster.processes().folder().node(cluster.owner()).run(), "vm")
+                .relay();
+        await(
+                "its disks are its own again",
+                guest -> guest.mirror().stage() == Mirror.Stage.OFF && Files.notExists(relay));
+    }
+
+    private void beginSlowMigration() {
+        cluster.holdfast(0, "guest", "switchover", "vm", "--bandwidth", "2MiB");
+        await(
+                "its memory is on the way",
+                guest -> guest.openMigration()
+                        .filter(open -> open.stage() == Migration.Stage.COPYING)
+                        .flatMap(open -> TransfersUnderWay.read(cluster.access())
+                                .to("vm", open.target().node()))
+                        .isPresent());
+    }
+
+    private void bringBack(String node) {
+        cluster.healLinks();
+        cluster.start(node);
+        cluster.awaitCalm();
+        await("one volume is live", guest -> guest.liveCopies().size() == 1);
+    }
+
+    private String awaitMirror() {
+        await(
+                "its mirror is in sync",
+                guest -> guest.completeMirror().isPresent()
+                        && guest.openMigration().isEmpty());
+        return guest().mirror().node();
+    }
+
+    private void expectEveryRow() throws Exception {
+        int before = cluster.load().rowsAcknowledged();
+        cluster.await("it takes rows", PATIENCE, () -> cluster.load().rowsAcknowledged() > before);
+        LoadReport report = cluster.load().check(PATIENCE);
+        assertThat(List.of(report.rowsLost(), report.rowsCorrupt()))
+                .as("%s", report)
+                .containsOnly(0);
+    }
+
+    private void await(String what, Predicate<GuestState> condition) {
+        cluster.await(what, PATIENCE, () -> cluster.guest().filter(condition).isPresent());
+    }
+
+    private GuestState guest() {
+        return cluster.guest().orElseThrow();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.holdfast.simulator.world;
+
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.simulator.fault.Fault;
+import java.util.List;
+import java.util.Optional;
+
+/** Has a machine migrate live, and disturbs that at one of its steps. */
+record MigrationStrike(World world, Requests requests, Chance chance, String guest) {
+    void begin() {
+        if (world.hasMachines) {
+            world.struck(Fault.MIGRATION);
+            requests.ask(new OperatorCommand.Switchover(guest, null));
+            await(chance.of(List.of(Migration.Stage.values())), world.now() + 8 * Chance.SECOND);
+        }
+    }
+
+    private void await(Migration.Stage stage, long until) {
+        GuestState known = world.committed().guests().get(guest);
+        if (known != null && known.migration() != null && known.migration().stage() == stage) {
+            world.in(chance.millis(0, 1_200), () -> disturb(known.migration()));
+        } else if (world.now() < until) {
+            world.in(100 * Chance.MILLI, () -> await(stage, until));
+        }
+    }
+
+    private void disturb(Migration migration) {
+        if (world.now() >= world.chaosEnds()) {
+            return;
+        }
+        Machine machine = world.machine((chance.oneIn(2) ? migration.source() : migration.target()).node());
+        switch (chance.below(6)) {
+            case 0 -> requests.ask(new OperatorCommand.CancelMove(guest));
+            case 1 ->
+                Optional.ofNullable(machine.guard)
+                        .ifPresent(guard -> guard.guests().crash(guest));
+            case 2 -> machine.crashServices();
+            case 3, 4 -> {
+                machine.powerOff();
+                world.in(Math.min(chance.millis(2_000, 40_000), world.chaosEnds() - world.now()), machine::powerOn);
+            }
+            default -> world.note(() -> guest + " migrates undisturbed");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.holdfast.simulator.world.storage;
+
+/** The write log of one generation of a mirror, on its node's disk. */
+final class MirrorLog {
+    private Content from;
+    private Content end;
+    private long lastCut;
+
+    void cut(long sequence, Content before) {
+        if (from == null) {
+            from = before;
+            end = before;
+        }
+        lastCut = sequence;
+    }
+
+    /** Nothing that follows a gap is of use. */
+    void append(Content write) {
+        end = write.follows(end) ? write : end;
+    }
+
+    Content replayOnto(Volume.Stored snapshot, long epoch) {
+        boolean adds = from != null
+                && snapshot.snapshot().epoch() == epoch
+                && snapshot.snapshot().sequence() <= lastCut
+                && snapshot.content().holds(from)
+                && end.holds(snapshot.content());
+        return adds ? end : snapshot.content();
+    }
+}

@@ -1,0 +1,233 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.ReplicaReport.MigrationReport;
+import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.mirror.Migration.Stage;
+import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Move;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The log's part of a live {@link Migration}: rules L1 to L4. The source hands over without asking, so from COPYING on only a
+ * node's own word, or the end of both runs, says where the machine is.
+ */
+public final class Migrations {
+    private Migrations() {}
+
+    /** A run that has said anything of a mirror can have one. Older releases say nothing, so their journals replay the same. */
+    static boolean isPossible(GuestState guest, Runner runner) {
+        return !guest.move().cold() && guest.mirror() != null && guest.mirror().epoch() == runner.epoch();
+    }
+
+    static boolean begin(Turn turn, GuestState guest, Runner source, String node) {
+        if (guest.runners().size() > 1 || guest.liveCopies().contains(node)) {
+            return NextStep.waits(
+                    turn, guest, "it moves to " + node + " once an earlier run is cleared away", List.of());
+        }
+        Runner target = new Runner(
+                node, turn.state().node(node).incarnation(), turn.state().epochs() + 1);
+        return change(turn, guest, new Migration(source, target, Stage.PREPARING, null, false), null);
+    }
+
+    /** Why a drain does not try again by itself. */
+    static Optional<String> failure(ClusterState state, GuestState guest, Runner runner) {
+        return Optional.ofNullable(guest.migration())
+                .filter(last -> last.source().equals(runner) && last.failure() != null)
+                .filter(last -> isLive(state, last.target())
+                        && state.node(runner.node()).shutdown() == null)
+                .map(last -> "its " + last + "; run 'guest switchover " + guest.name()
+                        + "', with --cold to restart it there");
+    }
+
+    /** The next step of an open one; false if there is none. */
+    static boolean step(Turn turn, GuestState guest) {
+        Migration open = guest.migration();
+        if (open.stage() != Stage.PREPARING && guest.runners().isEmpty()) {
+            return chooseVolume(turn, guest, open);
+        }
+        String obstacle = open.isBeforeSwitch() && open.failure() == null ? obstacle(turn.state(), guest, open) : null;
+        return obstacle != null && giveUp(turn, guest, obstacle);
+    }
+
+    private static String obstacle(ClusterState state, GuestState guest, Migration open) {
+        if (!guest.isWanted() || guest.move() == null) {
+            return "it is no longer to move";
+        }
+        if (!isLive(state, open.target())) {
+            return open.target().node() + " is gone";
+        }
+        if (!state.node(open.target().node()).takesGuests()) {
+            return open.target().node() + " takes no guests any more";
+        }
+        if (open.stage() == Stage.COPYING) {
+            return guest.runners().contains(open.target())
+                    ? null
+                    : "it does not start on " + open.target().node();
+        }
+        return guest.phase() instanceof GuestPhase.Running
+                ? null
+                : "it no longer runs on " + open.source().node();
+    }
+
+    private static boolean isLive(ClusterState state, Runner runner) {
+        return state.node(runner.node()).isLive() && state.node(runner.node()).isActing(runner.incarnation());
+    }
+
+    /** Rule L3: once the target may have started, this only asks the source. */
+    private static boolean giveUp(Turn turn, GuestState guest, String why) {
+        return guest.migration().stage() == Stage.PREPARING
+                ? stays(turn, guest, why, false)
+                : change(turn, guest, guest.migration().at(Stage.COPYING, why), null);
+    }
+
+    public static Answer cancel(Turn turn, GuestState guest, String who) {
+        if (guest.move() == null || !(guest.phase() instanceof GuestPhase.Running running)) {
+            return Answer.no(guest.name() + " has no move that can be cancelled");
+        }
+        if (hasToLeave(turn.state(), guest.move(), running.runner())) {
+            return Answer.no(guest.name() + " has to leave " + running.runner().node() + "; see 'status' for the reason");
+        }
+        if (guest.openMigration().filter(Migration::isBeforeSwitch).isPresent()) {
+            giveUp(turn, guest, "cancelled by " + who);
+        } else {
+            turn.decide(Rule.OPERATOR, new GuestEvent.MoveEnded(guest.name(), false, "cancelled by " + who));
+        }
+        return Answer.yes(guest.name() + " stays, unless it is switching over at this moment");
+    }
+
+    static void hear(Turn turn, GuestState guest, MigrationReport report) {
+        Migration open = guest.migration();
+        if (open == null || !open.isBeforeSwitch() || open.target().epoch() != report.epoch()) {
+            return;
+        }
+        if (open.source()
+                .equals(new Runner(
+                        report.node(), report.incarnation(), open.source().epoch()))) {
+            if (report.outcome() != MigrationReport.Outcome.PREPARED) {
+                stays(
+                        turn,
+                        guest,
+                        String.valueOf(report.reason()),
+                        report.outcome() == MigrationReport.Outcome.IMPOSSIBLE);
+            } else if (open.stage() == Stage.PREPARING) {
+                startTarget(turn, guest, open);
+            }
+        } else if (open.target().equals(new Runner(report.node(), report.incarnation(), report.epoch()))) {
+            stopTarget(turn, guest);
+        }
+    }
+
+    /** Rule L1. */
+    private static void startTarget(Turn turn, GuestState guest, Migration open) {
+        if (turn.state().isHalted() || open.doubted()
+                || !guest.isMirroredOn(open.target().node())
+                || !guest.runners().equals(List.of(open.source()))) {
+            stays(turn, guest, "nothing may start at present", false);
+            return;
+        }
+        change(turn, guest, open.at(Stage.COPYING, null), null);
+        Starts.order(turn, guest, open.target(), false, open.source());
+    }
+
+    /** That run says that it runs. If it is the target, the source has handed over. */
+    static void runs(Turn turn, GuestState guest, Runner runner) {
+        Migration open = guest.migration();
+        if (open != null
+                && open.stage() == Stage.COPYING
+                && open.target().equals(runner)
+                && guest.lastWriter().epoch() <= runner.epoch()
+                && guest.runners().contains(runner)) {
+            change(turn, guest, open.at(Stage.SWITCHED, null), null);
+            turn.decide(Rule.OWN_REPORT, new GuestEvent.StartConfirmed(guest.name(), runner));
+            if (guest.move() != null) {
+                turn.decide(
+                        Rule.OWN_REPORT,
+                        new GuestEvent.MoveEnded(guest.name(), true, "migrated live to " + runner.node()));
+            }
+        }
+    }
+
+    /** Rule L4: in the same turn in which a run may go on alone, the other volume ceases to count. */
+    static void afterMirror(Turn turn, GuestState guest, Mirror mirror) {
+        Migration open = guest.migration();
+        if (open != null && open.stage() == Stage.COPYING && !mirror.takesWrites()) {
+            stays(turn, guest, mirror.toString(), false);
+        } else if (open != null && open.stage() == Stage.SWITCHED && mirror.stage() != Mirror.Stage.SYNCING) {
+            change(turn, guest, open.at(Stage.ENDED, null), open.target().node());
+        }
+    }
+
+    /** The source has not handed over, and never will. A machine that has to leave is restarted elsewhere. */
+    private static boolean stays(Turn turn, GuestState guest, String reported, boolean isImpossible) {
+        Migration open = guest.migration();
+        String why = open.failure() == null ? reported : open.failure();
+        change(turn, guest, open.at(Stage.ENDED, why), open.source().node());
+        stopTarget(turn, guest);
+        Move move = guest.move();
+        if (move != null) {
+            boolean leaves = isImpossible && open.failure() == null || hasToLeave(turn.state(), move, open.source());
+            turn.decide(
+                    Rule.PLACEMENT,
+                    leaves
+                            ? new GuestEvent.MoveBegun(guest.name(), new Move(move.purpose(), move.to(), true, 0))
+                            : new GuestEvent.MoveEnded(guest.name(), false, why));
+        }
+        return true;
+    }
+
+    private static boolean hasToLeave(ClusterState state, Move move, Runner source) {
+        return move.purpose() == Move.Purpose.EVACUATION || state.node(source.node()).shutdown() != null;
+    }
+
+    private static void stopTarget(Turn turn, GuestState guest) {
+        if (guest.runners().contains(guest.migration().target())) {
+            turn.decide(
+                    Rule.PLACEMENT,
+                    GuestEvent.StopGuest.of(
+                            guest.name(), guest.migration().target(), false, "its live migration is given up"));
+        }
+    }
+
+    /** Both runs have ended, and either may have been the last. Both volumes are complete, and nothing else is. */
+    private static boolean chooseVolume(Turn turn, GuestState guest, Migration open) {
+        String writer = guest.lastWriter().node();
+        List<String> holders = Stream.of(writer, open.otherThan(writer).node())
+                .filter(guest.liveCopies()::contains)
+.filter(node -> node.equals(writer) || !open.doubted())
+                .toList();
+        Optional<String> live = holders.stream()
+                .filter(node -> turn.state().node(node).isLive())
+                .findFirst();
+        if (live.isEmpty() && !holders.isEmpty() && guest.isWanted() && !guest.lossAccepted()) {
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    "its newest volume is on " + String.join(" and ", holders) + "; bring one back, or accept the loss",
+                    List.of());
+        }
+        MirrorRules.distrust(
+                turn, guest, "the machine may have run on " + open.target().node());
+        String why = "the machine ended meanwhile";
+        change(turn, guest, open.at(Stage.ENDED, why), live.orElse(holders.isEmpty() ? writer : holders.getFirst()));
+        if (guest.move() != null) {
+            turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(guest.name(), false, why));
+        }
+        return true;
+    }
+
+    private static boolean change(Turn turn, GuestState guest, Migration next, String kept) {
+        turn.decide(Rule.PLACEMENT, new MirrorEvent.MigrationChanged(guest.name(), next, kept));
+        return true;
+    }
+}

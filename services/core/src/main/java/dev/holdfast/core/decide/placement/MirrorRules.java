@@ -1,0 +1,79 @@
+package dev.holdfast.core.decide.placement;
+
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.GuestState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Records what owners say of their mirrors, and promotes a mirror that the log proves complete: rules M2 and M4. */
+final class MirrorRules {
+    private MirrorRules() {}
+
+    /** Only the last writer is heard, and only while it may run. So whoever reads its own word here knows that it counts. */
+    static void hear(Turn turn, GuestState before, ReplicaReport.MirrorReport report) {
+        Mirror mirror = report.mirror();
+        Runner runner = new Runner(report.node(), report.incarnation(), mirror.epoch());
+        Migrations.runs(turn, before, runner);
+        GuestState guest = turn.state().guests().get(before.name());
+        if (guest.runners().contains(runner)
+                && guest.lastWriter().epoch() == runner.epoch()
+                && mirror.isAfter(guest.mirror())) {
+            record(turn, guest, Rule.OWN_REPORT, mirror);
+            Migrations.afterMirror(turn, guest, mirror);
+        }
+    }
+
+    /** Promotes its mirror; false if there is no complete one, or its node cannot take the guest. */
+    static boolean promote(Turn turn, GuestState guest, Candidates candidates) {
+        Optional<Mirror> usable =
+                guest.completeMirror().filter(mirror -> candidates.ranked().contains(mirror.node()));
+        // A person may prefer an older replica to a node that does not start it.
+        if (usable.isEmpty() || guest.lossAccepted() && !usable.get().node().equals(candidates.best())) {
+            return false;
+        }
+        String node = usable.get().node();
+        turn.decide(
+                Rule.PLACEMENT,
+                new GuestEvent.PromoteReplica(
+                        guest.name(),
+                        turn.state().epochs() + 1,
+                        node,
+                        turn.state().node(node).incarnation(),
+                        guest.replicas().get(node),
+                        Duration.ZERO,
+                        null,
+                        usable.get()));
+        return true;
+    }
+
+    /** It is tried again, unless that is hopeless or a person has given it up. */
+    static void notPromoted(Turn turn, GuestState guest, String reason) {
+        if (reason.startsWith(Mirror.UNUSABLE) || guest.lossAccepted()) {
+            distrust(turn, guest, reason);
+        }
+    }
+
+    static void distrust(Turn turn, GuestState guest, String reason) {
+        guest.completeMirror().ifPresent(mirror -> record(turn, guest, Rule.R11_PROMOTION, mirror.lost(reason)));
+    }
+
+    /** Begins the reason why a guest waits; empty for one that was not meant to have a mirror. */
+    static String whyNotPromoted(GuestState guest) {
+        return guest.completeMirror()
+                .map(mirror -> "its mirror is on " + mirror.node() + ", which cannot take it now; ")
+                .orElse(guest.spec().replication().isSynchronous() ? "no mirror was in sync; " : "");
+    }
+
+    private static void record(Turn turn, GuestState guest, Rule rule, Mirror mirror) {
+        turn.decide(
+                rule,
+                new MirrorEvent.MirrorChanged(
+                        guest.name(), mirror.recordedAs(turn.state().decisions() + 1)));
+    }
+}

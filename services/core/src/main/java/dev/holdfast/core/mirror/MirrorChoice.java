@@ -1,0 +1,46 @@
+package dev.holdfast.core.mirror;
+
+import dev.holdfast.core.decide.placement.PlacementRules;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Where the node that runs a machine wants its mirror. No choice can harm: only a recorded mirror counts. */
+public final class MirrorChoice {
+    private MirrorChoice() {}
+
+    /** The nodes that could hold it, the best first. During a live migration that is the other node of the two. */
+    public static List<NodeState> ranked(GuestState guest, String owner, Collection<NodeState> nodes) {
+        Optional<String> partner =
+                guest.openMigration().map(open -> open.otherThan(owner).node());
+        List<String> preferred = guest.spec().nodes().preferred();
+        return nodes.stream()
+                .filter(node -> partner.map(node.name()::equals)
+                        .orElseGet(() -> !node.name().equals(owner) && isFit(guest, node)))
+                .sorted(Comparator.<NodeState, Boolean>comparing(node -> !couldStart(guest, node))
+                        .thenComparing(node ->
+                                preferred.contains(node.name()) ? preferred.indexOf(node.name()) : preferred.size())
+                        .thenComparing(PlacementRules::leads)
+                        .thenComparing(node -> node.running().size())
+                        .thenComparing(NodeState::name))
+                .toList();
+    }
+
+    /** A mirror elsewhere keeps the data too, but a failover has to wait for its node. */
+    public static boolean couldStart(GuestState guest, NodeState node) {
+        return node.closed() == null && !guest.lacks().containsKey(node.name());
+    }
+
+    /** A suspect node is judged by its answers. */
+    private static boolean isFit(GuestState guest, NodeState node) {
+        return guest.spec().replication().isSynchronous()
+                && !guest.replication().isPaused()
+                && guest.spec().allows(node.name())
+                && node.isActing(node.incarnation())
+                && node.shutdown() == null
+                && node.poolTrouble() == null;
+    }
+}

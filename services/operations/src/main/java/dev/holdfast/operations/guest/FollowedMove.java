@@ -1,0 +1,65 @@
+package dev.holdfast.operations.guest;
+
+import dev.holdfast.core.event.PlainReason;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.ProgressListener;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.request.Operator;
+import dev.holdfast.view.Failure;
+import dev.holdfast.view.overview.GuestPlace;
+import dev.holdfast.view.overview.TransfersUnderWay;
+import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Asks for a move, waits for its end, and shows how far a live migration is. */
+public record FollowedMove(ClusterAccess access, String guest, ProgressListener.Transfer progress) {
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+
+    /** Answers where it runs then, and fails if that is still the node that it was to leave. */
+    public Operator.Answer ask(Operator operator, OperatorCommand.Switchover request) {
+        String from = GuestPlace.of(read()).node();
+        Operator.Answer answer = operator.ask(request);
+        return answer.accepted() ? answer.withText(await(from)) : answer;
+    }
+
+    private String await(String from) {
+        GuestState now = read();
+        for (; now.move() != null && now.isWanted(); now = read()) {
+            show(now);
+            Waiting.pause(BETWEEN_LOOKS);
+        }
+        if (now.isWanted() && now.lastWriter().node().equals(from)) {
+            throw Failure.failed(guest + " stays on " + from
+                    + Optional.ofNullable(now.migration())
+                            .map(Migration::failure)
+                            .map(why -> ": " + why)
+                            .orElse("; 'why " + guest + "' has the reason"));
+        }
+        return guest + (now.isWanted() ? " runs on " + now.lastWriter().node() : " does not run");
+    }
+
+    private GuestState read() {
+        return Optional.ofNullable(new StateReader(access).state().guests().get(guest))
+                .orElseThrow(() -> Failure.failed("no guest '" + guest + "'. 'guest list' shows them"));
+    }
+
+    private void show(GuestState now) {
+        Optional<ReplicaReport.TransferUnderWay> sent = now.openMigration()
+                .flatMap(open ->
+                        TransfersUnderWay.read(access).to(guest, open.target().node()));
+        String step = now.waiting() != null
+                ? PlainReason.of(now.waiting().reason())
+                : now.openMigration()
+                        .map(Migration::toString)
+                        .orElse(GuestPlace.of(now).phase());
+        progress.at(
+                step,
+                sent.map(each -> each.bytes()).orElse(0L),
+                sent.map(each -> each.total()).orElse(0L));
+    }
+}

@@ -1,0 +1,215 @@
+package dev.holdfast.replication.mirror;
+
+import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.replication.transfer.Hello;
+import dev.holdfast.replication.transfer.Tunnel;
+import dev.holdfast.storage.volume.Failure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The mirrors and live migrations of one incarnation of a node, at either end. All is kept by storage name. */
+public final class Mirrors implements Tunnel.Taker, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
+    /** Half of the connections that a node takes. */
+    private static final int MOST_SESSIONS = 32;
+
+    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(5);
+    /** It may be copying a whole disk. */
+    private static final Duration ARRIVAL_ENDS_WITHIN = Duration.ofHours(1);
+
+    private final MirrorNode node;
+    private final Map<String, MachineMirror> owned = new ConcurrentHashMap<>();
+    private final Set<MirrorSession> sessions = ConcurrentHashMap.newKeySet();
+    private final Map<String, Arrival> arrivals = new ConcurrentHashMap<>();
+    private final Map<String, TwinVolume> twins = new ConcurrentHashMap<>();
+    private final Map<String, String> guests = new ConcurrentHashMap<>();
+    /** One at a time: together none might ever catch up with its machine. */
+    private final Semaphore departures = new Semaphore(1);
+
+    private final ScheduledExecutorService tidying = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("old-mirrors").factory());
+    private volatile boolean leaving;
+
+    public Mirrors(MirrorNode node) {
+        this.node = node;
+        tidying.scheduleWithFixedDelay(this::tidy, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** A machine is started here; see {@link LocalMachine} for the rest. */
+    public void own(StartGuest start, RunSnapshots snapshots, Supplier<String> address, BooleanSupplier isThere) {
+        String volume = start.spec().storageName();
+        Optional.ofNullable(owned.remove(volume)).ifPresent(MachineMirror::close);
+        watch(start.guest(), volume);
+        LocalMachine machine =
+                new LocalMachine(start, node.driver().livePath(volume), node.sockets(start.guest()), address, isThere);
+        owned.put(volume, new MachineMirror(node, this, machine, snapshots));
+    }
+
+    @Override
+    public Runnable take(Tunnel.Request request, Tunnel tunnel) throws IOException {
+        String volume = request.hello().volume();
+        if (leaving) {
+            throw new IOException("it is being stopped");
+        }
+        if (request.kind() == Tunnel.Kind.MIGRATION) {
+            Arrival arrival = new Arrival(node, this, request, tunnel);
+            if (arrivals.putIfAbsent(volume, arrival) != null) {
+                throw new IOException("an earlier live migration has not ended there");
+            }
+            return () -> {
+                arrival.run();
+                arrivals.remove(volume);
+            };
+        }
+        if (sessions.size() >= MOST_SESSIONS) {
+            throw new IOException("it holds " + MOST_SESSIONS + " mirrors, which is the limit");
+        }
+        MirrorSession session = new MirrorSession(request, tunnel, node.store(volume));
+        sessions.add(session);
+        watch(request.hello().guest(), volume);
+        return () -> {
+            session.run();
+            sessions.remove(session);
+        };
+    }
+
+    /** A replica has arrived. */
+    public void stored(Hello hello, Snapshot snapshot) {
+        try {
+            node.store(hello.volume()).trim(snapshot);
+        } catch (IOException failed) {
+            LOG.warn("the write log of {} was not shortened: {}", hello.guest(), Failure.describe(failed));
+        }
+        watch(hello.guest(), hello.volume());
+    }
+
+    /** Rule M8: ends all that could write to the volume, or to a log of a run before that epoch. False if something lives on. */
+    public boolean endBefore(String volume, long epoch, Duration within) {
+        try {
+            for (MirrorSession session : sessionsOf(volume)
+                    .filter(each -> each.request().hello().epoch() < epoch)
+                    .toList()) {
+                session.cut();
+                if (!session.awaitEnd(within)) {
+                    return false;
+                }
+            }
+            Arrival arrival = arrivals.get(volume);
+            if (arrival != null && !arrival.end(ARRIVAL_ENDS_WITHIN)) {
+                return false;
+            }
+            closeTwin(volume, twins.get(volume));
+            return true;
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** The node stops in order. Its mirrors work on until their owners have recorded their end, so no write waits. */
+    public void leave() throws InterruptedException {
+        leaving = true;
+        sessions.forEach(MirrorSession::leave);
+        long end = System.nanoTime() + LEAVES_WITHIN.toNanos();
+        for (MirrorSession session : sessions) {
+            session.awaitEnd(Duration.ofNanos(end - System.nanoTime()));
+        }
+    }
+
+    Semaphore departures() {
+        return departures;
+    }
+
+    Optional<MachineMirror> of(String volume, long epoch) {
+        return Optional.ofNullable(owned.get(volume))
+                .filter(mirror -> mirror.machine().start().epoch() == epoch);
+    }
+
+    boolean isArriving(LocalMachine machine) {
+        return Optional.ofNullable(arrivals.get(machine.volume()))
+                .filter(arrival -> arrival.epoch() == machine.start().epoch())
+                .isPresent();
+    }
+
+    /** The newest one of that run. */
+    MirrorSession session(String volume, long epoch) throws IOException {
+        return sessionsOf(volume)
+                .filter(each -> each.request().hello().epoch() == epoch)
+                .max(Comparator.comparingLong(each -> each.request().number()))
+                .orElseThrow(() -> new IOException("the connection for its disks has ended"));
+    }
+
+    private Stream<MirrorSession> sessionsOf(String volume) {
+        return sessions.stream().filter(each -> each.request().hello().volume().equals(volume));
+    }
+
+    TwinVolume twin(String guest, String volume, long epoch, Snapshot base) throws IOException {
+        closeTwin(volume, twins.get(volume));
+        TwinVolume twin = new TwinVolume(node, guest, volume, epoch, base);
+        twins.put(volume, twin);
+        return twin;
+    }
+
+    private void closeTwin(String volume, TwinVolume twin) {
+        if (twin != null) {
+            try {
+                twin.close();
+            } catch (IOException failed) {
+                LOG.warn("the disks of {} are read whole next: {}", volume, Failure.describe(failed));
+            }
+            twins.remove(volume, twin);
+        }
+    }
+
+    private void watch(String guest, String volume) {
+        if (node.store(volume).exists()) {
+            guests.put(volume, guest);
+        }
+    }
+
+    private void tidy() {
+        twins.forEach((volume, twin) -> closeTwin(volume, twin.isWanted() ? null : twin));
+        guests.forEach((volume, name) -> {
+            try {
+                GuestState guest = node.known().apply(name).orElse(null);
+                if (guest != null && guest.spec().storageName().equals(volume)) {
+                    node.store(volume)
+                            .tidy(
+                                    guest,
+                                    sessionsOf(volume)
+                                            .map(each -> each.request().number())
+                                            .toList());
+                }
+            } catch (IOException | RuntimeException failed) {
+                LOG.warn("an old write log of {} stays: {}", name, Failure.describe(failed));
+                guests.remove(volume);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        leaving = true;
+        tidying.shutdown();
+        owned.values().forEach(MachineMirror::close);
+        // First: a session must confirm nothing that its volume lacks.
+        sessions.forEach(MirrorSession::cut);
+        twins.forEach(this::closeTwin);
+    }
+}

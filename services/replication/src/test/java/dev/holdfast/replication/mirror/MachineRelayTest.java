@@ -1,0 +1,264 @@
+package dev.holdfast.replication.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.qemu.command.Disks;
+import dev.holdfast.qemu.command.QemuProgram;
+import dev.holdfast.qemu.command.Tpm;
+import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.qemu.monitor.QemuMessage;
+import dev.holdfast.replication.transfer.InFlightReceives;
+import dev.holdfast.replication.transfer.ReplicaServer;
+import dev.holdfast.replication.transfer.Tunnel;
+import dev.holdfast.replication.transport.TcpRoute;
+import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.mirror.MirrorStore;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The disk of a real QEMU, which is told what to write, and its mirror on a second store. */
+@Tag("long")
+class MachineRelayTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /** Long enough for a write that does not wait. */
+    private static final long MOMENT_MILLIS = 300;
+
+    private static final int KIB = 16 << 10;
+    private static final List<String> FILES = List.of("system.raw", "uefi-variables.fd", "tpm/" + Tpm.STATE);
+
+    @TempDir
+    private Path folder;
+
+    private Store owner;
+    private Store target;
+    private Process qemu;
+    private MonitorDialog monitor;
+    private ReplicaServer server;
+    private LocalMachine machine;
+    private RelayedDisks disks;
+    private MirrorLink link;
+
+    @BeforeEach
+    void start() throws Exception {
+        Assumptions.assumeTrue(QemuProgram.find().isPresent(), "infra/ci/prepare installs QEMU");
+        owner = Store.open(folder.resolve("a"));
+        target = Store.open(folder.resolve("b"));
+        owner.driver.create(Store.GUEST);
+        Files.createDirectory(owner.live().resolve("tpm"));
+        Files.write(owner.live().resolve(FILES.get(0)), new byte[KIB << 10]);
+        Files.write(owner.live().resolve(FILES.get(1)), new byte[20_000]);
+        machine = new LocalMachine(order(), owner.live(), new MachineSockets(folder), null, () -> true);
+        List<String> command = new ArrayList<>(List.of(
+                "qemu-system-x86_64",
+                "-nodefaults",
+                "-S",
+                "-m",
+                "16",
+                "-display",
+                "none",
+                "-drive",
+                "if=none,id=disk0,format=raw,discard=unmap,node-name=raw-disk0,file="
+                        + owner.live().resolve(FILES.getFirst()),
+                "-device",
+                "virtio-blk-pci,drive=disk0"));
+        Stream.of(
+                        machine.sockets().mirror(),
+                        machine.sockets().copies(),
+                        machine.sockets().people(),
+                        machine.sockets().monitor())
+                .forEach(socket -> command.addAll(List.of("-qmp", "unix:" + socket + ",server=on,wait=off")));
+        qemu = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+        while (qemu.isAlive() && Files.notExists(machine.sockets().monitor())) {
+            Thread.sleep(10);
+        }
+        monitor = new MonitorDialog(machine.sockets().people(), PATIENCE);
+        server = ReplicaServer.start(
+                new ReplicaServer.Config(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "b", Store.LIFE, PATIENCE),
+                target.driver,
+                target.floors,
+                new InFlightReceives(),
+                (request, tunnel) -> new MirrorSession(request, tunnel, store()),
+                _ -> {});
+        disks = new RelayedDisks(machine);
+        disks.attach();
+        link = new MirrorLink(connect(1), () -> {});
+        link.include(new FirmwareFiles(owner.live(), machine.start().spec().machine()));
+        disks.sendTo(link);
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        try (MonitorDialog _ = monitor;
+                ReplicaServer _ = server;
+                RelayedDisks _ = disks) {
+            Optional.ofNullable(qemu)
+                    .ifPresent(process -> process.destroyForcibly().onExit().join());
+        }
+    }
+
+    @Test
+    void theMirrorHasDiskTpmAndUefiVariablesAsOfTheLastFlush() throws Exception {
+        Random random = new Random(34);
+        Snapshot replica = null;
+        for (int sequence = 1; sequence <= 4; sequence++) {
+            link.cut(sequence);
+            write(random);
+            Snapshot taken = owner.snapshot(1, sequence).snapshot();
+            if (sequence <= 2) {
+                replica = target.receiveWhole(owner.stream(Optional.empty(), taken.id()))
+                        .snapshot();
+                store().trim(replica);
+            }
+            write(random);
+        }
+        qemu.destroyForcibly().waitFor();
+
+        target.promote(2);
+        store().complete(new Mirror(1, 1, Mirror.Stage.IN_SYNC, "b", replica, null, 1), replica, 2);
+
+        FILES.forEach(file -> assertThat(target.live().resolve(file))
+                .hasSameBinaryContentAs(owner.live().resolve(file)));
+        assertThatThrownBy(() -> connect(2)).as("rule M8").hasMessageContaining("replica floor");
+    }
+
+    @Test
+    void withoutItsMirrorAWriteAndTheSnapshotBehindItWaitUntilTheyAreReleased() throws Exception {
+        assertThatThrownBy(() -> connect(1)).as("rule M5").isInstanceOf(IOException.class);
+        link.fail("a test");
+        io("aio_write -q -P 7 0 4k");
+
+        Future<?> drained = waiting(() -> {
+            machine.drain();
+            return null;
+        });
+        link.release();
+
+        assertThat(drained).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void withoutItsRelayAWriteWaitsForTheNextOneAndTheFileStaysLocked() throws Exception {
+        assertThatThrownBy(() ->
+                        new Disks(owner.live()).prepare(machine.start().spec().machine()))
+                .hasMessageContaining("another QEMU");
+        disks.close();
+
+        Future<?> written = waiting(() -> io("write -q -P 7 0 4k"));
+        disks = new RelayedDisks(machine);
+        disks.listen();
+        assertThat(written).succeedsWithin(PATIENCE);
+
+        disks.detach();
+        monitor.ask("block_resize", "{\"device\":\"disk0\",\"size\":" + (32 << 20) + "}");
+        assertThat(folder.resolve("log")).isEmptyFile();
+        assertThatThrownBy(() ->
+                        new Disks(owner.live()).prepare(machine.start().spec().machine()))
+                .hasMessageContaining("another QEMU");
+    }
+
+    private static Future<?> waiting(Callable<?> work) {
+        FutureTask<?> task = new FutureTask<>(work);
+        Thread.ofPlatform().daemon().start(task);
+        assertThatThrownBy(() -> task.get(MOMENT_MILLIS, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        return task;
+    }
+
+    private void write(Random random) throws IOException {
+        for (int i = 0; i < 20; i++) {
+            String how = List.of(
+                            "write -P " + random.nextInt(256),
+                            "write -f -P " + random.nextInt(256),
+                            "write -z -u",
+                            "discard")
+                    .get(random.nextInt(4));
+            io("%s -q %dk %dk".formatted(how, random.nextInt(KIB - 1500), 1 + random.nextInt(1500)));
+        }
+        try (RandomAccessFile variables =
+                new RandomAccessFile(owner.live().resolve(FILES.get(1)).toFile(), "rw")) {
+            variables.seek(random.nextInt(19_000));
+            variables.writeLong(random.nextLong());
+        }
+        AtomicFile.replace(owner.live().resolve(FILES.get(2)), "sealed " + random.nextLong());
+        io("write -f -q 0 512");
+    }
+
+    private QemuMessage io(String command) throws IOException {
+        return monitor.ask(
+                "human-monitor-command",
+                "{\"command-line\":" + MonitorDialog.quoted("qemu-io disk0 \"" + command + "\"") + "}");
+    }
+
+    private Tunnel connect(long generation) throws IOException {
+        return new Peers(
+                        List::of,
+                        _ -> new TcpRoute(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port())),
+                        PATIENCE,
+                        0)
+                .open(machine.start(), "b", Store.LIFE, "", Tunnel.Kind.MIRROR, generation);
+    }
+
+    private MirrorStore store() {
+        return new MirrorStore(target.driver, Store.GUEST);
+    }
+
+    private static GuestEvent.StartGuest order() {
+        return new GuestEvent.StartGuest(
+                Store.GUEST,
+                1,
+                "a",
+                Store.LIFE,
+                false,
+                GuestSpec.builder()
+                        .set(GuestSpec::name, Store.GUEST)
+                        .set(GuestSpec::port, 80)
+                        .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                        .set(
+                                GuestSpec::machine,
+                                MachineSpec.builder()
+                                        .set(MachineSpec::memoryBytes, 1L << 30)
+                                        .set(MachineSpec::firmware, MachineSpec.Firmware.UEFI)
+                                        .set(MachineSpec::tpm, true)
+                                        .set(
+                                                MachineSpec::disks,
+                                                List.of(MachineDisk.builder()
+                                                        .set(MachineDisk::file, FILES.getFirst())
+                                                        .build()))
+                                        .build())
+                        .build());
+    }
+}

@@ -1,0 +1,161 @@
+package dev.holdfast.storage.mirror;
+
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.volume.TrackedDisks;
+import dev.holdfast.storage.volume.VolumeDriver;
+import dev.holdfast.storage.volume.VolumeLayout;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What this node keeps as the mirror of one volume; see the package's description. */
+public record MirrorStore(VolumeDriver driver, String volume) {
+    /** Beside the volumes; no guest can have that name. */
+    public static final String FOLDER = ".mirror";
+
+    private static final Pattern LOG = Pattern.compile("(\\d{1,18})-(\\d{1,18})");
+
+    public boolean exists() {
+        return Files.exists(folder());
+    }
+
+    /** Rule M5: a generation has one connection, so its log begins once. */
+    public WriteLog begin(long epoch, long generation) throws IOException {
+        driver.prepareMirrors();
+        Durable.createDirectory(folder());
+        Files.createDirectory(log(epoch, generation));
+        Durable.sync(folder());
+        return new WriteLog(log(epoch, generation));
+    }
+
+    /** Reads what that generation adds to a snapshot of its run. */
+    public WriteLogReader reader(long generation, Snapshot snapshot) {
+        return new WriteLogReader(log(snapshot.epoch(), generation), snapshot.sequence());
+    }
+
+    /** Completes the live volume that the promotion of that epoch has made, once. It can run again after a cut. */
+    public void complete(Mirror mirror, Snapshot promoted, long epoch) throws IOException {
+        Path log = log(mirror.epoch(), mirror.generation());
+        Path applied = log.resolve("applied-" + epoch);
+        if (Files.exists(applied)) {
+            return;
+        }
+        if (!Files.isDirectory(log) || WriteLog.segments(log).isEmpty() || !promoted.isAtLeast(mirror.base())) {
+            throw new Change.Damaged(log + " is missing");
+        }
+        // A snapshot whose cut never came is newer than every acknowledged write.
+        if (promoted.epoch() == mirror.epoch()
+                && promoted.sequence() <= WriteLog.segments(log).last()) {
+            try (VolumeWriter writer = new VolumeWriter(driver.livePath(volume))) {
+                reader(mirror.generation(), promoted).replay(writer);
+                writer.sync();
+                noteWritten(promoted, writer.written());
+            }
+        }
+        Durable.replace(applied, new byte[0]);
+    }
+
+    /** Whether the promotion of that epoch has replayed a log. */
+    public boolean wasApplied(long epoch) throws IOException {
+        return children(folder()).stream().anyMatch(log -> Files.exists(log.resolve("applied-" + epoch)));
+    }
+
+    /** Tells the driver in which blocks the live volume, which nobody writes to now, differs from that snapshot. */
+    public void noteWritten(Snapshot snapshot, Map<String, BitSet> written) throws IOException {
+        for (var disk : written.entrySet()) {
+            driver.machineStopped(
+                    volume,
+                    disk.getKey(),
+                    Map.of(TrackedDisks.markOf(snapshot.epoch(), snapshot.sequence()), disk.getValue()));
+        }
+    }
+
+    /** Deletes the segments that a replica here has replaced. The last one stays, and shows how far the log went. */
+    public void trim(Snapshot stored) throws IOException {
+        for (Path log : children(folder())) {
+            if (log.getFileName().toString().startsWith(stored.epoch() + "-")) {
+                TreeSet<Long> segments = WriteLog.segments(log);
+                segments.pollLast();
+                for (long replaced : segments.headSet(stored.sequence())) {
+                    Files.deleteIfExists(log.resolve(Long.toString(replaced)));
+                }
+            }
+        }
+    }
+
+    /** Deletes the logs that can never count again, by that state of their guest or any later one, except open generations. */
+    public void tidy(GuestState guest, List<Long> open) throws IOException {
+        for (Path log : children(folder())) {
+            Matcher name = LOG.matcher(log.getFileName().toString());
+            if (name.matches()
+                    && !open.contains(Long.valueOf(name.group(2)))
+                    && isVoid(guest, Long.parseLong(name.group(1)), Long.parseLong(name.group(2)))) {
+                discard(log);
+            }
+        }
+    }
+
+    private static boolean isVoid(GuestState guest, long epoch, long generation) {
+        return guest.lastWriter() != null && guest.lastWriter().epoch() > epoch
+                || guest.mirror() != null
+                        && guest.mirror()
+                                .isAfter(new Mirror(epoch, generation, Mirror.Stage.IN_SYNC, null, null, null, 0));
+    }
+
+    /** Deletes what runs below that epoch have left. */
+    public void deleteBelow(long epoch) throws IOException {
+        for (Path log : children(folder())) {
+            Matcher name = LOG.matcher(log.getFileName().toString());
+            if (name.matches() && Long.parseLong(name.group(1)) < epoch) {
+                discard(log);
+            }
+        }
+    }
+
+    /** At once: half a log, without its mark, could be replayed a second time. */
+    private void discard(Path log) throws IOException {
+        Path trash = folder().resolve("trash");
+        FileTree.delete(trash);
+        Durable.rename(log, trash);
+        FileTree.delete(trash);
+    }
+
+    /** The live volume takes part in the live migration of that epoch. */
+    public void noteMigration(long epoch) throws IOException {
+        driver.prepareMirrors();
+        Durable.replace(
+                Durable.createDirectory(folder()).resolve("migration"),
+                ByteBuffer.allocate(Long.BYTES).putLong(epoch).array());
+    }
+
+    /** The epoch of the last one; 0 for none. */
+    public long lastMigration() throws IOException {
+        Path note = folder().resolve("migration");
+        return note.toFile().length() == Long.BYTES
+                ? ByteBuffer.wrap(Files.readAllBytes(note)).getLong()
+                : 0;
+    }
+
+    private Path log(long epoch, long generation) {
+        return folder().resolve(epoch + "-" + generation);
+    }
+
+    private Path folder() {
+        return VolumeLayout.of(driver.mirrors(), volume).folder();
+    }
+
+    private static List<Path> children(Path folder) throws IOException {
+        return Files.isDirectory(folder) ? FileTree.children(folder) : List.of();
+    }
+}

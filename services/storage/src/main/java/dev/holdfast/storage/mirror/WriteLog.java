@@ -1,0 +1,132 @@
+package dev.holdfast.storage.mirror;
+
+import dev.holdfast.core.guest.ByteSizeText;
+import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.FileTree;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Appends the changes of one generation of a mirror. For one thread. */
+public final class WriteLog implements Closeable {
+    static final int HEADER = 2 * Long.BYTES;
+
+    /** Of all segments that no replica has replaced yet. */
+    private static final long MOST_BYTES = 16L << 30;
+    /** Left for the replicas that shorten the log. */
+    private static final long RESERVE = 64L << 20;
+    /** So that no flush has much to do. */
+    private static final long SYNC_EVERY = 8L << 20;
+
+    private static final long HEADER_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+    /** Written ahead of small changes: a flush that makes no file longer spares the file system's own journal. */
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(512 << 10);
+
+    private final Path folder;
+    private FileChannel segment;
+    private long end;
+    private long zeroed;
+    private long synced;
+    private long noted;
+    private long notedAt;
+    private long unchecked;
+
+    WriteLog(Path folder) throws IOException {
+        this.folder = folder;
+        requireRoom();
+    }
+
+    /** What comes before the first cut is in every snapshot that this log completes. */
+    public void append(Change change) throws IOException {
+        if (change.kind() == Change.Kind.CUT) {
+            cut(change);
+        } else if (segment != null) {
+            write(change);
+        }
+    }
+
+    private void write(Change change) throws IOException {
+        VolumeWriter.write(segment, change.encoded(), end);
+        end += change.size();
+        if (end > zeroed && change.size() < ZEROS.capacity() / 8) {
+            VolumeWriter.write(segment, ZEROS.duplicate(), end);
+            zeroed = end + ZEROS.capacity();
+        }
+        unchecked += change.size();
+        if (unchecked > SYNC_EVERY) {
+            unchecked = 0;
+            requireRoom();
+            sync();
+        }
+    }
+
+    /** A segment ends with the name of the next one, so a reader misses none. */
+    private void cut(Change cut) throws IOException {
+        Path next = folder.resolve(Long.toString(cut.offset()));
+        sync();
+        Durable.replace(next, header(HEADER).array());
+        if (segment != null) {
+            VolumeWriter.write(segment, cut.encoded(), end);
+            segment.force(false);
+            VolumeWriter.write(segment, header(end + cut.size()), 0);
+            segment.close();
+        }
+        segment = FileChannel.open(next, StandardOpenOption.WRITE);
+        end = HEADER;
+        zeroed = HEADER;
+        synced = HEADER;
+        noted = HEADER;
+    }
+
+    /** Makes all durable. The header follows, and lets a reader tell damage from a write that a power cut tore. */
+    public void sync() throws IOException {
+        if (end > synced) {
+            segment.force(false);
+            synced = end;
+        }
+        if (synced > noted && (noted == HEADER || System.nanoTime() - notedAt > HEADER_EVERY_NANOS)) {
+            VolumeWriter.write(segment, header(synced), 0);
+            noted = synced;
+            notedAt = System.nanoTime();
+        }
+    }
+
+    private static ByteBuffer header(long durable) {
+        return ByteBuffer.allocate(HEADER).putLong(durable).putLong(~durable).flip();
+    }
+
+    private void requireRoom() throws IOException {
+        if (folder.toFile().getUsableSpace() < RESERVE) {
+            throw new IOException("its disk is full");
+        }
+        if (FileTree.children(folder).stream()
+                        .mapToLong(file -> file.toFile().length())
+                        .sum()
+                > MOST_BYTES) {
+            throw new IOException(
+                    "the machine wrote more than " + ByteSizeText.of(MOST_BYTES) + " since its last replica");
+        }
+    }
+
+    /** The numbers of the segments in a folder. */
+    static TreeSet<Long> segments(Path folder) throws IOException {
+        return FileTree.children(folder).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.matches("\\d{1,18}"))
+                .map(Long::valueOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (FileChannel _ = segment) {
+            sync();
+        }
+    }
+}
