@@ -16,15 +16,16 @@ import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.ClusterAccess;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpRequest;
-import io.micronaut.websocket.CloseReason;
 import io.micronaut.websocket.WebSocketSession;
 import io.micronaut.websocket.annotation.OnMessage;
 import io.micronaut.websocket.annotation.OnOpen;
 import io.micronaut.websocket.annotation.ServerWebSocket;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,7 @@ final class ViewerSocket {
     private static final int MOST_WAITING = 256;
     private static final int ENDED = 4000;
     private static final int LONGEST_REASON = 120;
+    private static final int CLOSES_WITHIN_SECONDS = 2;
 
     /** What a browser has sent, and the machine has not got yet. */
     private record Keys(BlockingQueue<byte[]> waiting) {}
@@ -142,9 +144,15 @@ final class ViewerSocket {
                         .findFirst());
     }
 
-    /** A reason may have 123 bytes (RFC 6455). */
+    /**
+     * A reason may have 123 bytes (RFC 6455). The session's own close does not wait for the browser's answer, and Chromium then
+     * loses the reason now and then.
+     */
     private static void end(WebSocketSession session, String reason) {
         String plain = reason.replaceAll("[^ -~]", "?");
-        session.close(new CloseReason(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON))));
+        CompletableFuture.delayedExecutor(CLOSES_WITHIN_SECONDS, TimeUnit.SECONDS).execute(session::close);
+        if (session.isOpen()) {
+            session.sendAsync(new CloseWebSocketFrame(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON))));
+        }
     }
 }
