@@ -151,6 +151,8 @@ channels:
         $ref: '#/components/messages/guest.reports.ReadinessReport'
       ActionPerformed:
         $ref: '#/components/messages/guest.reports.ActionPerformed'
+      HostReport:
+        $ref: '#/components/messages/guest.reports.HostReport'
     bindings:
       kafka:
         topic: guest.reports
@@ -459,6 +461,7 @@ operations:
       - $ref: '#/channels/guest.reports/messages/GuestAlive'
       - $ref: '#/channels/guest.reports/messages/ReadinessReport'
       - $ref: '#/channels/guest.reports/messages/ActionPerformed'
+      - $ref: '#/channels/guest.reports/messages/HostReport'
   sendFenceCommands:
     action: send
     channel:
@@ -793,7 +796,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -815,7 +818,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -837,7 +840,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -859,7 +862,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -881,7 +884,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -903,7 +906,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -926,7 +929,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -948,7 +951,29 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    guest.reports.HostReport:
+      name: HostReport
+      title: HostReport
+      summary: What a node says of its host, whenever that changes.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.HostReport
+      payload:
+        $ref: '#/components/schemas/guest.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -2240,8 +2265,8 @@ components:
     cluster.settings-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.settings-value
-      x-version: 3
-      x-derived-id: 1767399059
+      x-version: 4
+      x-derived-id: 1636693963
       schema:
         type: record
         name: ClusterSettingsValue
@@ -2434,6 +2459,10 @@ components:
                             doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000 at most.
                     doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s are assumed.'
                     default: null
+                  - name: disarmed
+                    type: boolean
+                    doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
+                    default: false
               - type: record
                 name: RegisteredSchemas
                 doc: 'The schemas in force, under the key "schemas": of each subject the newest one named here is written.
@@ -2473,7 +2502,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
       x-version: 5
-      x-derived-id: 2078909340
+      x-derived-id: 1102107779
       schema:
         type: record
         name: GuestSpecsValue
@@ -2838,6 +2867,34 @@ components:
                                 doc: 'True if a running guest is to move off a node whose pool is full or faulted, if another
                                   node can take it; a short outage each time. Default: true.'
                                 default: true
+                              - name: together
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests that must run on the same node.
+                                default: []
+                              - name: apart
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests that must run on other nodes, even if one of them then cannot start.
+                                default: []
+                              - name: preferTogether
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests whose node it prefers.
+                                default: []
+                              - name: preferApart
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests whose nodes it avoids.
+                                default: []
+                              - name: comeBack
+                                type: boolean
+                                doc: 'True: after a drain, maintenance or reboot it returns to the node that it left.'
+                                default: false
                           doc: Where it may run.
                         - name: stopGraceMs
                           type: long
@@ -3181,6 +3238,31 @@ components:
                           doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses follow;
                             the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
+                        - name: after
+                          type:
+                            type: array
+                            items: string
+                          doc: Guests that must answer their probes before it starts. When all stop, it stops before them.
+                          default: []
+                        - name: afterLimitMs
+                          type: long
+                          doc: How long it waits for them before it starts anyway, in milliseconds, 0 to 86400000.
+                          default: 300000
+                        - name: requires
+                          type:
+                            type: array
+                            items: string
+                          doc: As after, but without a limit, and it is stopped while one of them does not run.
+                          default: []
+                        - name: priority
+                          type: int
+                          doc: From -100 to 100. The higher starts first, and so gets the memory. Guests that it starts after
+                            inherit it.
+                          default: 0
+                        - name: stopOnBattery
+                          type: boolean
+                          doc: 'True: it stops while the UPS of its node runs on battery.'
+                          default: false
                     doc: The whole specification; it replaces the one before.
                   - name: earlier
                     type:
@@ -3264,7 +3346,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
       x-version: 5
-      x-derived-id: 1443046010
+      x-derived-id: 1817178125
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3776,6 +3858,77 @@ components:
                           - name: guest
                             type: string
                             doc: Name of the guest.
+                      - type: record
+                        name: Disarm
+                        doc: Switch protection off, for work on the network.
+                        fields:
+                          - name: durationMs
+                            type: long
+                            doc: After how long the cluster arms itself, in milliseconds; at most a week.
+                      - type: record
+                        name: Arm
+                        doc: Switch protection on again.
+                        fields: []
+                      - type: record
+                        name: StopCluster
+                        doc: Stop all guests in order, and make last copies.
+                        fields:
+                          - name: powerOff
+                            type: boolean
+                            doc: Whether the hosts then switch themselves off.
+                      - type: record
+                        name: StartCluster
+                        doc: End a stop of the cluster.
+                        fields: []
+                      - type: record
+                        name: RebootCluster
+                        doc: Drain, update and reboot one host after the other.
+                        fields:
+                          - name: run
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The command that each host runs first. Null: none.'
+                            default: null
+                          - name: comeBack
+                            type: boolean
+                            doc: Whether all guests return to their nodes.
+                      - type: record
+                        name: CancelReboot
+                        doc: End a rolling reboot.
+                        fields: []
+                      - type: record
+                        name: SetBalancing
+                        doc: Switch balancing on, or off without a policy.
+                        fields:
+                          - name: policy
+                            type:
+                              - 'null'
+                              - type: record
+                                name: BalancePolicy
+                                doc: When guests are moved to even out the load.
+                                fields:
+                                  - name: threshold
+                                    type: int
+                                    doc: 'The imbalance from which on they are: the standard deviation of the loads, in percent
+                                      of their mean.'
+                                  - name: above
+                                    type: int
+                                    doc: The load, in percent, that the busiest node must have.
+                                  - name: afterMs
+                                    type: long
+                                    doc: How long the imbalance must last, in milliseconds.
+                                  - name: restMs
+                                    type: long
+                                    doc: The least time between two moves, in milliseconds.
+                                  - name: limit
+                                    type: int
+                                    doc: The most moves in 24 hours.
+                                  - name: cold
+                                    type: boolean
+                                    doc: Whether guests move too that have an outage by it.
+                            doc: 'Its settings. Null: off.'
+                            default: null
                     doc: What is asked.
                   - name: seen
                     type:
@@ -3854,7 +4007,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
       x-version: 5
-      x-derived-id: 1335738263
+      x-derived-id: 1815792373
       schema:
         type: record
         name: GuestCommandsValue
@@ -4232,6 +4385,34 @@ components:
                                 doc: 'True if a running guest is to move off a node whose pool is full or faulted, if another
                                   node can take it; a short outage each time. Default: true.'
                                 default: true
+                              - name: together
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests that must run on the same node.
+                                default: []
+                              - name: apart
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests that must run on other nodes, even if one of them then cannot start.
+                                default: []
+                              - name: preferTogether
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests whose node it prefers.
+                                default: []
+                              - name: preferApart
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests whose nodes it avoids.
+                                default: []
+                              - name: comeBack
+                                type: boolean
+                                doc: 'True: after a drain, maintenance or reboot it returns to the node that it left.'
+                                default: false
                           doc: Where it may run.
                         - name: stopGraceMs
                           type: long
@@ -4575,6 +4756,31 @@ components:
                           doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses follow;
                             the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
+                        - name: after
+                          type:
+                            type: array
+                            items: string
+                          doc: Guests that must answer their probes before it starts. When all stop, it stops before them.
+                          default: []
+                        - name: afterLimitMs
+                          type: long
+                          doc: How long it waits for them before it starts anyway, in milliseconds, 0 to 86400000.
+                          default: 300000
+                        - name: requires
+                          type:
+                            type: array
+                            items: string
+                          doc: As after, but without a limit, and it is stopped while one of them does not run.
+                          default: []
+                        - name: priority
+                          type: int
+                          doc: From -100 to 100. The higher starts first, and so gets the memory. Guests that it starts after
+                            inherit it.
+                          default: 0
+                        - name: stopOnBattery
+                          type: boolean
+                          doc: 'True: it stops while the UPS of its node runs on battery.'
+                          default: false
                     doc: The guest's specification, as it was when this was decided.
                   - name: replacement
                     type:
@@ -4703,13 +4909,14 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
       x-version: 3
-      x-derived-id: 1282874409
+      x-derived-id: 1769322162
       schema:
         type: record
         name: GuestReportsValue
         namespace: dev.holdfast
         doc: 'What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests
-          a node could start. Written by: the recovery service of each node. Key: the guest; the node for a ReadinessReport.'
+          a node could start. Written by: the recovery service of each node. Key: the guest; the node for a ReadinessReport
+          or HostReport.'
         fields:
           - name: summary
             type: string
@@ -4959,6 +5166,86 @@ components:
                   - name: detail
                     type: string
                     doc: The answer to the command.
+              - type: record
+                name: HostReport
+                doc: What a node says of its host, whenever that changes.
+                fields:
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: facts
+                    type:
+                      type: record
+                      name: HostFacts
+                      doc: What a host has, and what its root allows.
+                      fields:
+                        - name: capacity
+                          type:
+                            type: record
+                            name: Usage
+                            doc: An amount of processor and memory.
+                            fields:
+                              - name: milliCpus
+                                type: long
+                                doc: Thousandths of a processor.
+                              - name: memoryBytes
+                                type: long
+                                doc: Memory, in bytes.
+                          doc: Its processors and memory.
+                        - name: mayPowerOff
+                          type: boolean
+                          doc: Whether the cluster may switch it off.
+                        - name: mayReboot
+                          type: boolean
+                          doc: Whether the cluster may reboot it.
+                        - name: mayRun
+                          type:
+                            type: array
+                            items: string
+                          doc: The commands that a rolling reboot may run on it.
+                        - name: ups
+                          type:
+                            type: enum
+                            name: UpsStatus
+                            doc: 'NONE: the host has no UPS. ONLINE: it has mains power. BATTERY: it runs on battery. LOW:
+                              that is nearly empty. SILENT: the UPS does not answer.'
+                            symbols:
+                              - NONE
+                              - ONLINE
+                              - BATTERY
+                              - LOW
+                              - SILENT
+                          doc: How it gets its power.
+                        - name: problem
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such problem.'
+                          default: null
+                    doc: What it has and allows.
+                  - name: runtimeMs
+                    type:
+                      - 'null'
+                      - long
+                    doc: 'How long its battery lasts, in milliseconds. Null: it is not in use, or that is not known.'
+                    default: null
+                  - name: usage
+                    type:
+                      type: map
+                      values: Usage
+                    doc: What each guest there uses.
+                  - name: order
+                    type: long
+                    doc: The order of a rolling reboot that it has carried out last; 0 for none.
+                  - name: failure
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'Why that failed. Null: it did not.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     fence.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -6284,7 +6571,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 8
-      x-derived-id: 1585714463
+      x-derived-id: 2077128311
       schema:
         type: record
         name: ClusterEventsValue
@@ -6610,6 +6897,10 @@ components:
                                           doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000 at most.
                                   doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s are assumed.'
                                   default: null
+                                - name: disarmed
+                                  type: boolean
+                                  doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
+                                  default: false
                             doc: The settings.
                       - type: record
                         name: SettingsRefused
@@ -7490,6 +7781,34 @@ components:
                                         doc: 'True if a running guest is to move off a node whose pool is full or faulted,
                                           if another node can take it; a short outage each time. Default: true.'
                                         default: true
+                                      - name: together
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: Guests that must run on the same node.
+                                        default: []
+                                      - name: apart
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: Guests that must run on other nodes, even if one of them then cannot start.
+                                        default: []
+                                      - name: preferTogether
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: Guests whose node it prefers.
+                                        default: []
+                                      - name: preferApart
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: Guests whose nodes it avoids.
+                                        default: []
+                                      - name: comeBack
+                                        type: boolean
+                                        doc: 'True: after a drain, maintenance or reboot it returns to the node that it left.'
+                                        default: false
                                   doc: Where it may run.
                                 - name: stopGraceMs
                                   type: long
@@ -7842,6 +8161,32 @@ components:
                                   doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses
                                     follow; the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                                   default: null
+                                - name: after
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: Guests that must answer their probes before it starts. When all stop, it stops before
+                                    them.
+                                  default: []
+                                - name: afterLimitMs
+                                  type: long
+                                  doc: How long it waits for them before it starts anyway, in milliseconds, 0 to 86400000.
+                                  default: 300000
+                                - name: requires
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: As after, but without a limit, and it is stopped while one of them does not run.
+                                  default: []
+                                - name: priority
+                                  type: int
+                                  doc: From -100 to 100. The higher starts first, and so gets the memory. Guests that it starts
+                                    after inherit it.
+                                  default: 0
+                                - name: stopOnBattery
+                                  type: boolean
+                                  doc: 'True: it stops while the UPS of its node runs on battery.'
+                                  default: false
                             doc: The guest's specification, as it was when this was decided.
                           - name: replacement
                             type:
@@ -8237,6 +8582,16 @@ components:
                                   type: long
                                   doc: Limit for a machine's memory; 0 for that of its node.
                                   default: 0
+                                - name: cause
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Why the cluster moves it by itself. Null: its purpose says why.'
+                                  default: null
+                                - name: onlyLive
+                                  type: boolean
+                                  doc: Whether it stays if it cannot migrate live.
+                                  default: false
                             doc: Why, and where to.
                       - type: record
                         name: MoveEnded
@@ -10117,13 +10472,277 @@ components:
                               - string
                             doc: 'Name of the node whose volume counts from here on. Null: it has not ended.'
                             default: null
+                      - type: record
+                        name: DisarmingChanged
+                        doc: The cluster is disarmed, or armed again.
+                        fields:
+                          - name: disarming
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Disarming
+                                doc: Protection is off, or is coming back.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who asked for it.
+                                  - name: why
+                                    type: string
+                                    doc: Their reason.
+                                  - name: untilNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, at which the cluster arms itself.
+                            doc: 'Its new state. Null: it is over.'
+                            default: null
+                          - name: says
+                            type: string
+                            doc: What happened, for people.
+                      - type: record
+                        name: StopChanged
+                        doc: The stop of the whole cluster begins, goes on or ends.
+                        fields:
+                          - name: stop
+                            type:
+                              - 'null'
+                              - type: record
+                                name: ClusterStop
+                                doc: The whole cluster stops, or has stopped.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who asked for it.
+                                  - name: byPerson
+                                    type: boolean
+                                    doc: Whether a person asked for it, so that the return of the power does not end it.
+                                  - name: byUps
+                                    type: boolean
+                                    doc: Whether a low battery caused it, or the power-off.
+                                  - name: powerOff
+                                    type: boolean
+                                    doc: Whether the hosts switch themselves off.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: ClusterStopStage
+                                      doc: 'STOPPING: guests stop in order. COPYING: last copies are made. STOPPED: the hosts
+                                        may go off.'
+                                      symbols:
+                                        - STOPPING
+                                        - COPYING
+                                        - STOPPED
+                                    doc: Where it stands.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, at which that stage began.
+                                  - name: boots
+                                    type:
+                                      type: map
+                                      values: long
+                                    doc: The boot counter of each node then.
+                            doc: 'Its new state. Null: it is over.'
+                            default: null
+                          - name: says
+                            type: string
+                            doc: What happened, for people.
+                      - type: record
+                        name: RebootChanged
+                        doc: A rolling reboot begins, goes on or ends.
+                        fields:
+                          - name: reboot
+                            type:
+                              - 'null'
+                              - type: record
+                                name: RollingReboot
+                                doc: The hosts are rebooted one after the other.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who asked for it.
+                                  - name: run
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'The command that each host runs first. Null: none.'
+                                    default: null
+                                  - name: comeBack
+                                    type: boolean
+                                    doc: Whether all guests return to their nodes.
+                                  - name: left
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: The nodes that are not done; the first is at work.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: RollingRebootStage
+                                      doc: 'WAITING: until all is well. DRAINING: guests leave. UPDATING: the node runs the
+                                        command. UPDATED: until the cluster can do without it. REBOOTING: until it is back.
+                                        HALTED: a person has to look.'
+                                      symbols:
+                                        - WAITING
+                                        - DRAINING
+                                        - UPDATING
+                                        - UPDATED
+                                        - REBOOTING
+                                        - HALTED
+                                    doc: Where the first stands.
+                                  - name: order
+                                    type: long
+                                    doc: Number of the decision with which that stage began.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, at which it began.
+                                  - name: boot
+                                    type: long
+                                    doc: The boot counter of that node then.
+                                  - name: trouble
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Why it has halted. Null: it has not.'
+                                    default: null
+                            doc: 'Its new state. Null: it is over.'
+                            default: null
+                          - name: says
+                            type: string
+                            doc: What happened, for people.
+                      - type: record
+                        name: BalancingChanged
+                        doc: Balancing is set, or has found something.
+                        fields:
+                          - name: balancing
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Balancing
+                                doc: Balancing is on.
+                                fields:
+                                  - name: policy
+                                    type:
+                                      type: record
+                                      name: BalancePolicy
+                                      doc: When guests are moved to even out the load.
+                                      fields:
+                                        - name: threshold
+                                          type: int
+                                          doc: 'The imbalance from which on they are: the standard deviation of the loads,
+                                            in percent of their mean.'
+                                        - name: above
+                                          type: int
+                                          doc: The load, in percent, that the busiest node must have.
+                                        - name: afterMs
+                                          type: long
+                                          doc: How long the imbalance must last, in milliseconds.
+                                        - name: restMs
+                                          type: long
+                                          doc: The least time between two moves, in milliseconds.
+                                        - name: limit
+                                          type: int
+                                          doc: The most moves in 24 hours.
+                                        - name: cold
+                                          type: boolean
+                                          doc: Whether guests move too that have an outage by it.
+                                    doc: Its settings.
+                                  - name: unevenSinceNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Log time, in nanoseconds, since which the load is uneven. Null: it is even.'
+                                    default: null
+                                  - name: moves
+                                    type:
+                                      type: array
+                                      items: long
+                                    doc: Log time, in seconds, of its moves in the last 24 hours.
+                            doc: 'Its new state. Null: it is over.'
+                            default: null
+                          - name: says
+                            type: string
+                            doc: What happened, for people.
+                      - type: record
+                        name: HostChanged
+                        doc: A host has reported something new.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: host
+                            type:
+                              type: record
+                              name: HostState
+                              doc: A host as the log shows it.
+                              fields:
+                                - name: boot
+                                  type: long
+                                  doc: The boot counter under which it reported.
+                                - name: facts
+                                  type:
+                                    type: record
+                                    name: HostFacts
+                                    doc: What a host has, and what its root allows.
+                                    fields:
+                                      - name: capacity
+                                        type:
+                                          type: record
+                                          name: Usage
+                                          doc: An amount of processor and memory.
+                                          fields:
+                                            - name: milliCpus
+                                              type: long
+                                              doc: Thousandths of a processor.
+                                            - name: memoryBytes
+                                              type: long
+                                              doc: Memory, in bytes.
+                                        doc: Its processors and memory.
+                                      - name: mayPowerOff
+                                        type: boolean
+                                        doc: Whether the cluster may switch it off.
+                                      - name: mayReboot
+                                        type: boolean
+                                        doc: Whether the cluster may reboot it.
+                                      - name: mayRun
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: The commands that a rolling reboot may run on it.
+                                      - name: ups
+                                        type:
+                                          type: enum
+                                          name: UpsStatus
+                                          doc: 'NONE: the host has no UPS. ONLINE: it has mains power. BATTERY: it runs on
+                                            battery. LOW: that is nearly empty. SILENT: the UPS does not answer.'
+                                          symbols:
+                                            - NONE
+                                            - ONLINE
+                                            - BATTERY
+                                            - LOW
+                                            - SILENT
+                                        doc: How it gets its power.
+                                      - name: problem
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such problem.'
+                                        default: null
+                                  doc: Its last report. Its UPS is LOW from when the runtime is short until the power returns.
+                                - name: sinceNs
+                                  type: long
+                                  doc: Log time, in nanoseconds, since which its UPS has that status.
+                                - name: drained
+                                  type: boolean
+                                  doc: Whether its low battery put it into maintenance.
+                            doc: Its new state.
+                          - name: says
+                            type: string
+                            doc: What happened, for people.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 8
-      x-derived-id: 1954487020
+      x-derived-id: 2043512814
       schema:
         type: record
         name: ClusterStateValue
@@ -10331,6 +10950,10 @@ components:
                                     doc: The longest gap that was seen, in milliseconds; 0 if none was, 10000 at most.
                             doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s are assumed.'
                             default: null
+                          - name: disarmed
+                            type: boolean
+                            doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
+                            default: false
                     doc: 'The settings in force. Null: none were read yet.'
                     default: null
                   - name: suspended
@@ -10772,6 +11395,243 @@ components:
                                     doc: That of the order; 0 for none yet.
                             doc: What nodes have yet to delete, at most 1024.
                     doc: 'Renamed guests and data to delete. Null: none.'
+                    default: null
+                  - name: plans
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Plans
+                        doc: Planned work.
+                        fields:
+                          - name: disarming
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Disarming
+                                doc: Protection is off, or is coming back.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who asked for it.
+                                  - name: why
+                                    type: string
+                                    doc: Their reason.
+                                  - name: untilNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, at which the cluster arms itself.
+                            doc: 'Null: the cluster is armed.'
+                            default: null
+                          - name: stop
+                            type:
+                              - 'null'
+                              - type: record
+                                name: ClusterStop
+                                doc: The whole cluster stops, or has stopped.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who asked for it.
+                                  - name: byPerson
+                                    type: boolean
+                                    doc: Whether a person asked for it, so that the return of the power does not end it.
+                                  - name: byUps
+                                    type: boolean
+                                    doc: Whether a low battery caused it, or the power-off.
+                                  - name: powerOff
+                                    type: boolean
+                                    doc: Whether the hosts switch themselves off.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: ClusterStopStage
+                                      doc: 'STOPPING: guests stop in order. COPYING: last copies are made. STOPPED: the hosts
+                                        may go off.'
+                                      symbols:
+                                        - STOPPING
+                                        - COPYING
+                                        - STOPPED
+                                    doc: Where it stands.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, at which that stage began.
+                                  - name: boots
+                                    type:
+                                      type: map
+                                      values: long
+                                    doc: The boot counter of each node then.
+                            doc: 'Null: the cluster runs.'
+                            default: null
+                          - name: reboot
+                            type:
+                              - 'null'
+                              - type: record
+                                name: RollingReboot
+                                doc: The hosts are rebooted one after the other.
+                                fields:
+                                  - name: who
+                                    type: string
+                                    doc: Who asked for it.
+                                  - name: run
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'The command that each host runs first. Null: none.'
+                                    default: null
+                                  - name: comeBack
+                                    type: boolean
+                                    doc: Whether all guests return to their nodes.
+                                  - name: left
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: The nodes that are not done; the first is at work.
+                                  - name: stage
+                                    type:
+                                      type: enum
+                                      name: RollingRebootStage
+                                      doc: 'WAITING: until all is well. DRAINING: guests leave. UPDATING: the node runs the
+                                        command. UPDATED: until the cluster can do without it. REBOOTING: until it is back.
+                                        HALTED: a person has to look.'
+                                      symbols:
+                                        - WAITING
+                                        - DRAINING
+                                        - UPDATING
+                                        - UPDATED
+                                        - REBOOTING
+                                        - HALTED
+                                    doc: Where the first stands.
+                                  - name: order
+                                    type: long
+                                    doc: Number of the decision with which that stage began.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, at which it began.
+                                  - name: boot
+                                    type: long
+                                    doc: The boot counter of that node then.
+                                  - name: trouble
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Why it has halted. Null: it has not.'
+                                    default: null
+                            doc: 'Null: no rolling reboot is under way.'
+                            default: null
+                          - name: balancing
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Balancing
+                                doc: Balancing is on.
+                                fields:
+                                  - name: policy
+                                    type:
+                                      type: record
+                                      name: BalancePolicy
+                                      doc: When guests are moved to even out the load.
+                                      fields:
+                                        - name: threshold
+                                          type: int
+                                          doc: 'The imbalance from which on they are: the standard deviation of the loads,
+                                            in percent of their mean.'
+                                        - name: above
+                                          type: int
+                                          doc: The load, in percent, that the busiest node must have.
+                                        - name: afterMs
+                                          type: long
+                                          doc: How long the imbalance must last, in milliseconds.
+                                        - name: restMs
+                                          type: long
+                                          doc: The least time between two moves, in milliseconds.
+                                        - name: limit
+                                          type: int
+                                          doc: The most moves in 24 hours.
+                                        - name: cold
+                                          type: boolean
+                                          doc: Whether guests move too that have an outage by it.
+                                    doc: Its settings.
+                                  - name: unevenSinceNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: 'Log time, in nanoseconds, since which the load is uneven. Null: it is even.'
+                                    default: null
+                                  - name: moves
+                                    type:
+                                      type: array
+                                      items: long
+                                    doc: Log time, in seconds, of its moves in the last 24 hours.
+                            doc: 'Null: balancing is off.'
+                            default: null
+                          - name: hosts
+                            type:
+                              type: map
+                              values:
+                                type: record
+                                name: HostState
+                                doc: A host as the log shows it.
+                                fields:
+                                  - name: boot
+                                    type: long
+                                    doc: The boot counter under which it reported.
+                                  - name: facts
+                                    type:
+                                      type: record
+                                      name: HostFacts
+                                      doc: What a host has, and what its root allows.
+                                      fields:
+                                        - name: capacity
+                                          type:
+                                            type: record
+                                            name: Usage
+                                            doc: An amount of processor and memory.
+                                            fields:
+                                              - name: milliCpus
+                                                type: long
+                                                doc: Thousandths of a processor.
+                                              - name: memoryBytes
+                                                type: long
+                                                doc: Memory, in bytes.
+                                          doc: Its processors and memory.
+                                        - name: mayPowerOff
+                                          type: boolean
+                                          doc: Whether the cluster may switch it off.
+                                        - name: mayReboot
+                                          type: boolean
+                                          doc: Whether the cluster may reboot it.
+                                        - name: mayRun
+                                          type:
+                                            type: array
+                                            items: string
+                                          doc: The commands that a rolling reboot may run on it.
+                                        - name: ups
+                                          type:
+                                            type: enum
+                                            name: UpsStatus
+                                            doc: 'NONE: the host has no UPS. ONLINE: it has mains power. BATTERY: it runs
+                                              on battery. LOW: that is nearly empty. SILENT: the UPS does not answer.'
+                                            symbols:
+                                              - NONE
+                                              - ONLINE
+                                              - BATTERY
+                                              - LOW
+                                              - SILENT
+                                          doc: How it gets its power.
+                                        - name: problem
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such problem.'
+                                          default: null
+                                    doc: Its last report. Its UPS is LOW from when the runtime is short until the power returns.
+                                  - name: sinceNs
+                                    type: long
+                                    doc: Log time, in nanoseconds, since which its UPS has that status.
+                                  - name: drained
+                                    type: boolean
+                                    doc: Whether its low battery put it into maintenance.
+                            doc: Each host that has reported, by node.
+                    doc: 'Planned work. Null: none.'
                     default: null
               - type: record
                 name: Progress
@@ -11963,6 +12823,34 @@ components:
                                 doc: 'True if a running guest is to move off a node whose pool is full or faulted, if another
                                   node can take it; a short outage each time. Default: true.'
                                 default: true
+                              - name: together
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests that must run on the same node.
+                                default: []
+                              - name: apart
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests that must run on other nodes, even if one of them then cannot start.
+                                default: []
+                              - name: preferTogether
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests whose node it prefers.
+                                default: []
+                              - name: preferApart
+                                type:
+                                  type: array
+                                  items: string
+                                doc: Guests whose nodes it avoids.
+                                default: []
+                              - name: comeBack
+                                type: boolean
+                                doc: 'True: after a drain, maintenance or reboot it returns to the node that it left.'
+                                default: false
                           doc: Where it may run.
                         - name: stopGraceMs
                           type: long
@@ -12306,6 +13194,31 @@ components:
                           doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses follow;
                             the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                           default: null
+                        - name: after
+                          type:
+                            type: array
+                            items: string
+                          doc: Guests that must answer their probes before it starts. When all stop, it stops before them.
+                          default: []
+                        - name: afterLimitMs
+                          type: long
+                          doc: How long it waits for them before it starts anyway, in milliseconds, 0 to 86400000.
+                          default: 300000
+                        - name: requires
+                          type:
+                            type: array
+                            items: string
+                          doc: As after, but without a limit, and it is stopped while one of them does not run.
+                          default: []
+                        - name: priority
+                          type: int
+                          doc: From -100 to 100. The higher starts first, and so gets the memory. Guests that it starts after
+                            inherit it.
+                          default: 0
+                        - name: stopOnBattery
+                          type: boolean
+                          doc: 'True: it stops while the UPS of its node runs on battery.'
+                          default: false
                     doc: Its specification in force.
                   - name: requested
                     type: RequestedState
@@ -12557,6 +13470,16 @@ components:
                             type: long
                             doc: Limit for a machine's memory; 0 for that of its node.
                             default: 0
+                          - name: cause
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Why the cluster moves it by itself. Null: its purpose says why.'
+                            default: null
+                          - name: onlyLive
+                            type: boolean
+                            doc: Whether it stays if it cannot migrate live.
+                            default: false
                     doc: 'The move under way. Null: none.'
                     default: null
                   - name: finalSnapshot
@@ -13501,12 +14424,55 @@ components:
                       values: long
                     doc: Per node the epoch of the live migration that left a volume there with no data of its own.
                     default: {}
+                  - name: plan
+                    type:
+                      - 'null'
+                      - type: record
+                        name: GuestPlan
+                        doc: What order, load and planned work have to know of a guest.
+                        fields:
+                          - name: usage
+                            type:
+                              - 'null'
+                              - Usage
+                            doc: 'What it used when it was last measured. Null: it never was.'
+                            default: null
+                          - name: home
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'The drained node to which it returns. Null: none.'
+                            default: null
+                          - name: restsUntilNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'Log time, in nanoseconds, before which the cluster does not move it by itself. Null: any
+                              time.'
+                            default: null
+                          - name: waitsSinceNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'Log time, in nanoseconds, since which its start waits for other guests. Null: it does not.'
+                            default: null
+                          - name: parked
+                            type: boolean
+                            doc: Whether it has not run since the whole cluster was stopped.
+                          - name: released
+                            type: boolean
+                            doc: Whether a person allowed its next start while the cluster is disarmed.
+                          - name: silent
+                            type: boolean
+                            doc: Whether it has failed its probe while the cluster was disarmed.
+                    doc: 'What order, load and planned work know of it. Null: nothing.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 8
-      x-derived-id: 1506335781
+      x-derived-id: 1645380286
       schema:
         type: record
         name: AuditJournalValue
@@ -13891,6 +14857,10 @@ components:
                                         doc: 'The measured gap of this cluster''s log. Null: it was not measured, and 4 s
                                           are assumed.'
                                         default: null
+                                      - name: disarmed
+                                        type: boolean
+                                        doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
+                                        default: false
                                   doc: The settings.
                             - type: record
                               name: SettingsRefused
@@ -14787,6 +15757,35 @@ components:
                                               doc: 'True if a running guest is to move off a node whose pool is full or faulted,
                                                 if another node can take it; a short outage each time. Default: true.'
                                               default: true
+                                            - name: together
+                                              type:
+                                                type: array
+                                                items: string
+                                              doc: Guests that must run on the same node.
+                                              default: []
+                                            - name: apart
+                                              type:
+                                                type: array
+                                                items: string
+                                              doc: Guests that must run on other nodes, even if one of them then cannot start.
+                                              default: []
+                                            - name: preferTogether
+                                              type:
+                                                type: array
+                                                items: string
+                                              doc: Guests whose node it prefers.
+                                              default: []
+                                            - name: preferApart
+                                              type:
+                                                type: array
+                                                items: string
+                                              doc: Guests whose nodes it avoids.
+                                              default: []
+                                            - name: comeBack
+                                              type: boolean
+                                              doc: 'True: after a drain, maintenance or reboot it returns to the node that
+                                                it left.'
+                                              default: false
                                         doc: Where it may run.
                                       - name: stopGraceMs
                                         type: long
@@ -15148,6 +16147,32 @@ components:
                                         doc: 'Name under which its volumes and backups are kept, and from which its MAC addresses
                                           follow; the cluster sets it. Null: the guest''s name, or, in a change, as it is.'
                                         default: null
+                                      - name: after
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: Guests that must answer their probes before it starts. When all stop, it stops
+                                          before them.
+                                        default: []
+                                      - name: afterLimitMs
+                                        type: long
+                                        doc: How long it waits for them before it starts anyway, in milliseconds, 0 to 86400000.
+                                        default: 300000
+                                      - name: requires
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: As after, but without a limit, and it is stopped while one of them does not run.
+                                        default: []
+                                      - name: priority
+                                        type: int
+                                        doc: From -100 to 100. The higher starts first, and so gets the memory. Guests that
+                                          it starts after inherit it.
+                                        default: 0
+                                      - name: stopOnBattery
+                                        type: boolean
+                                        doc: 'True: it stops while the UPS of its node runs on battery.'
+                                        default: false
                                   doc: The guest's specification, as it was when this was decided.
                                 - name: replacement
                                   type:
@@ -15544,6 +16569,16 @@ components:
                                         type: long
                                         doc: Limit for a machine's memory; 0 for that of its node.
                                         default: 0
+                                      - name: cause
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Why the cluster moves it by itself. Null: its purpose says why.'
+                                        default: null
+                                      - name: onlyLive
+                                        type: boolean
+                                        doc: Whether it stays if it cannot migrate live.
+                                        default: false
                                   doc: Why, and where to.
                             - type: record
                               name: MoveEnded
@@ -17436,6 +18471,273 @@ components:
                                     - string
                                   doc: 'Name of the node whose volume counts from here on. Null: it has not ended.'
                                   default: null
+                            - type: record
+                              name: DisarmingChanged
+                              doc: The cluster is disarmed, or armed again.
+                              fields:
+                                - name: disarming
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: Disarming
+                                      doc: Protection is off, or is coming back.
+                                      fields:
+                                        - name: who
+                                          type: string
+                                          doc: Who asked for it.
+                                        - name: why
+                                          type: string
+                                          doc: Their reason.
+                                        - name: untilNs
+                                          type: long
+                                          doc: Log time, in nanoseconds, at which the cluster arms itself.
+                                  doc: 'Its new state. Null: it is over.'
+                                  default: null
+                                - name: says
+                                  type: string
+                                  doc: What happened, for people.
+                            - type: record
+                              name: StopChanged
+                              doc: The stop of the whole cluster begins, goes on or ends.
+                              fields:
+                                - name: stop
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: ClusterStop
+                                      doc: The whole cluster stops, or has stopped.
+                                      fields:
+                                        - name: who
+                                          type: string
+                                          doc: Who asked for it.
+                                        - name: byPerson
+                                          type: boolean
+                                          doc: Whether a person asked for it, so that the return of the power does not end
+                                            it.
+                                        - name: byUps
+                                          type: boolean
+                                          doc: Whether a low battery caused it, or the power-off.
+                                        - name: powerOff
+                                          type: boolean
+                                          doc: Whether the hosts switch themselves off.
+                                        - name: stage
+                                          type:
+                                            type: enum
+                                            name: ClusterStopStage
+                                            doc: 'STOPPING: guests stop in order. COPYING: last copies are made. STOPPED:
+                                              the hosts may go off.'
+                                            symbols:
+                                              - STOPPING
+                                              - COPYING
+                                              - STOPPED
+                                          doc: Where it stands.
+                                        - name: sinceNs
+                                          type: long
+                                          doc: Log time, in nanoseconds, at which that stage began.
+                                        - name: boots
+                                          type:
+                                            type: map
+                                            values: long
+                                          doc: The boot counter of each node then.
+                                  doc: 'Its new state. Null: it is over.'
+                                  default: null
+                                - name: says
+                                  type: string
+                                  doc: What happened, for people.
+                            - type: record
+                              name: RebootChanged
+                              doc: A rolling reboot begins, goes on or ends.
+                              fields:
+                                - name: reboot
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: RollingReboot
+                                      doc: The hosts are rebooted one after the other.
+                                      fields:
+                                        - name: who
+                                          type: string
+                                          doc: Who asked for it.
+                                        - name: run
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'The command that each host runs first. Null: none.'
+                                          default: null
+                                        - name: comeBack
+                                          type: boolean
+                                          doc: Whether all guests return to their nodes.
+                                        - name: left
+                                          type:
+                                            type: array
+                                            items: string
+                                          doc: The nodes that are not done; the first is at work.
+                                        - name: stage
+                                          type:
+                                            type: enum
+                                            name: RollingRebootStage
+                                            doc: 'WAITING: until all is well. DRAINING: guests leave. UPDATING: the node runs
+                                              the command. UPDATED: until the cluster can do without it. REBOOTING: until
+                                              it is back. HALTED: a person has to look.'
+                                            symbols:
+                                              - WAITING
+                                              - DRAINING
+                                              - UPDATING
+                                              - UPDATED
+                                              - REBOOTING
+                                              - HALTED
+                                          doc: Where the first stands.
+                                        - name: order
+                                          type: long
+                                          doc: Number of the decision with which that stage began.
+                                        - name: sinceNs
+                                          type: long
+                                          doc: Log time, in nanoseconds, at which it began.
+                                        - name: boot
+                                          type: long
+                                          doc: The boot counter of that node then.
+                                        - name: trouble
+                                          type:
+                                            - 'null'
+                                            - string
+                                          doc: 'Why it has halted. Null: it has not.'
+                                          default: null
+                                  doc: 'Its new state. Null: it is over.'
+                                  default: null
+                                - name: says
+                                  type: string
+                                  doc: What happened, for people.
+                            - type: record
+                              name: BalancingChanged
+                              doc: Balancing is set, or has found something.
+                              fields:
+                                - name: balancing
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: Balancing
+                                      doc: Balancing is on.
+                                      fields:
+                                        - name: policy
+                                          type:
+                                            type: record
+                                            name: BalancePolicy
+                                            doc: When guests are moved to even out the load.
+                                            fields:
+                                              - name: threshold
+                                                type: int
+                                                doc: 'The imbalance from which on they are: the standard deviation of the
+                                                  loads, in percent of their mean.'
+                                              - name: above
+                                                type: int
+                                                doc: The load, in percent, that the busiest node must have.
+                                              - name: afterMs
+                                                type: long
+                                                doc: How long the imbalance must last, in milliseconds.
+                                              - name: restMs
+                                                type: long
+                                                doc: The least time between two moves, in milliseconds.
+                                              - name: limit
+                                                type: int
+                                                doc: The most moves in 24 hours.
+                                              - name: cold
+                                                type: boolean
+                                                doc: Whether guests move too that have an outage by it.
+                                          doc: Its settings.
+                                        - name: unevenSinceNs
+                                          type:
+                                            - 'null'
+                                            - long
+                                          doc: 'Log time, in nanoseconds, since which the load is uneven. Null: it is even.'
+                                          default: null
+                                        - name: moves
+                                          type:
+                                            type: array
+                                            items: long
+                                          doc: Log time, in seconds, of its moves in the last 24 hours.
+                                  doc: 'Its new state. Null: it is over.'
+                                  default: null
+                                - name: says
+                                  type: string
+                                  doc: What happened, for people.
+                            - type: record
+                              name: HostChanged
+                              doc: A host has reported something new.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: host
+                                  type:
+                                    type: record
+                                    name: HostState
+                                    doc: A host as the log shows it.
+                                    fields:
+                                      - name: boot
+                                        type: long
+                                        doc: The boot counter under which it reported.
+                                      - name: facts
+                                        type:
+                                          type: record
+                                          name: HostFacts
+                                          doc: What a host has, and what its root allows.
+                                          fields:
+                                            - name: capacity
+                                              type:
+                                                type: record
+                                                name: Usage
+                                                doc: An amount of processor and memory.
+                                                fields:
+                                                  - name: milliCpus
+                                                    type: long
+                                                    doc: Thousandths of a processor.
+                                                  - name: memoryBytes
+                                                    type: long
+                                                    doc: Memory, in bytes.
+                                              doc: Its processors and memory.
+                                            - name: mayPowerOff
+                                              type: boolean
+                                              doc: Whether the cluster may switch it off.
+                                            - name: mayReboot
+                                              type: boolean
+                                              doc: Whether the cluster may reboot it.
+                                            - name: mayRun
+                                              type:
+                                                type: array
+                                                items: string
+                                              doc: The commands that a rolling reboot may run on it.
+                                            - name: ups
+                                              type:
+                                                type: enum
+                                                name: UpsStatus
+                                                doc: 'NONE: the host has no UPS. ONLINE: it has mains power. BATTERY: it runs
+                                                  on battery. LOW: that is nearly empty. SILENT: the UPS does not answer.'
+                                                symbols:
+                                                  - NONE
+                                                  - ONLINE
+                                                  - BATTERY
+                                                  - LOW
+                                                  - SILENT
+                                              doc: How it gets its power.
+                                            - name: problem
+                                              type:
+                                                - 'null'
+                                                - string
+                                              doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such
+                                                problem.'
+                                              default: null
+                                        doc: Its last report. Its UPS is LOW from when the runtime is short until the power
+                                          returns.
+                                      - name: sinceNs
+                                        type: long
+                                        doc: Log time, in nanoseconds, since which its UPS has that status.
+                                      - name: drained
+                                        type: boolean
+                                        doc: Whether its low battery put it into maintenance.
+                                  doc: Its new state.
+                                - name: says
+                                  type: string
+                                  doc: What happened, for people.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -64,7 +64,8 @@ class MachineInBrowserIT {
         Files.write(discs.resolve("boot"), Arrays.copyOf(HexFormat.of().parseHex(BOOT_CODE), 2048));
         Command.run(
                 0, discs, List.of("genisoimage", "-quiet", "-b", "boot", "-no-emul-boot", "-o", "tiny.iso", "boot"));
-        cluster = TestCluster.withoutGuests("browser", Blueprint.of(3, "default").secured(true));
+        cluster =
+                TestCluster.withoutGuests("browser", Blueprint.of(3, "default").secured(true));
         cluster.keepFromOthers();
         cluster.holdfast(0, "security", "user", "add", PERSON);
         cluster.holdfast(0, "security", "user", "role", PERSON, "administrate");
@@ -74,7 +75,12 @@ class MachineInBrowserIT {
         page = new ConsolePage(browser.newTab());
         page.tab().open(console.address());
         page.fill("#name", PERSON);
-        page.fill("#password", Files.readString(new ClusterFolder(cluster.machines().data()).secrets().passwordOf(PERSON)).strip());
+        page.fill(
+                "#password",
+                Files.readString(new ClusterFolder(cluster.machines().data())
+                                .secrets()
+                                .passwordOf(PERSON))
+                        .strip());
         page.use("form button");
         page.await("#verdict");
     }

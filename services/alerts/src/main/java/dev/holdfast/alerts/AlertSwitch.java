@@ -2,6 +2,7 @@ package dev.holdfast.alerts;
 
 import dev.holdfast.core.alert.Attention;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /**
  * What the log said last about alerts.
@@ -22,5 +23,11 @@ record AlertSwitch(boolean on, Instant silencedUntil) {
 
     boolean isSilenced(Instant now) {
         return now.isBefore(silencedUntil);
+    }
+
+    /** The hosts of a stopped cluster go off one by one. One that is still alone after an hour or two is worth an alert. */
+    AlertSwitch whileStopped(Instant now) {
+        Instant until = now.truncatedTo(ChronoUnit.HOURS).plus(2, ChronoUnit.HOURS);
+        return isSilenced(until) ? this : new AlertSwitch(on, until);
     }
 }

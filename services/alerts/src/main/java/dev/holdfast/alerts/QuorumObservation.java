@@ -1,8 +1,8 @@
 package dev.holdfast.alerts;
 
 import dev.holdfast.cluster.node.DecisionWatch;
-import dev.holdfast.core.state.ClusterView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,9 +33,10 @@ public final class QuorumObservation {
     public static QuorumObservation at(DecisionWatch log, Duration leaseMargin, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
         Optional<AlertSwitch> alerts = log.cluster()
-                .filter(_ -> isCaughtUp)
-                .map(ClusterView::attention)
-                .map(AlertSwitch::of);
+                .filter(view -> isCaughtUp && (view.plans().stop() == null || leaseMargin.isPositive()))
+                .map(view -> view.plans().stop() == null
+                        ? AlertSwitch.of(view.attention())
+                        : AlertSwitch.of(view.attention()).whileStopped(Instant.now()));
         return of(leaseMargin.isPositive(), alerts, undecided);
     }
 

@@ -37,7 +37,7 @@ class VerbCostsTest {
             MEANS_IT,
             """
             down, security enable, fence confirm, guest stop, guest disable, guest remove, guest rename, guest clear,
-            guest rollback, guest reset, guest power-button,
+            guest rollback, guest reset, guest power-button, cluster stop, cluster start, disarm, arm, balance,
             guest accept-loss, accept-loss, backup restore, links cut, links silence, links delay""",
             FREE,
             """
@@ -55,6 +55,8 @@ class VerbCostsTest {
             security user add, security user list, security user role, security user remove,
             security authority renew, security authority retire,
             replay, what-if, audit, audit sign, why, timeline, export, import, receipt, links status, links heal""",
+            "is halted by the cluster before it costs anything",
+            "cluster reboot",
             "is of the laboratory",
             "demo, bench, simulate, conformance, scenario");
 

@@ -198,6 +198,18 @@ final class GuestWorker implements AutoCloseable {
             return;
         }
         reports.accept(started);
+        if (order.incoming() == null) {
+            probe(order);
+        } else {
+            // The clients that have waited for a live migration come first.
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> unlessClosed(() -> probe(order)));
+        }
+    }
+
+    private void probe(StartGuest order) {
+        if (duty.present() != order) {
+            return;
+        }
         PresentProbe probe = new PresentProbe(
                 order.spec(), node.placeholders().apply(order), MachineSockets.of(node.run(), guest),
                 () -> node.known().apply(guest));

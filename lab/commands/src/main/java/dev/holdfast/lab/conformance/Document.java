@@ -118,6 +118,13 @@ record Document(String where, Map<String, Object> values) {
         return has(field) ? number(field) : otherwise;
     }
 
+    double decimal(String field, double otherwise) {
+        if (has(field) && !text(field).matches("[0-9]+(\\.[0-9]+)?([eE][0-9]+)?")) {
+            throw wrong(field, values.get(field), "a number");
+        }
+        return has(field) ? Double.parseDouble(text(field)) : otherwise;
+    }
+
     boolean flag(String field, boolean otherwise) {
         return has(field) ? Boolean.parseBoolean(text(field)) || text(field).equals("1") : otherwise;
     }

@@ -1,11 +1,11 @@
 package dev.holdfast.simulator.conformance;
 
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.scenario.Happening;
 import dev.holdfast.simulator.scenario.ScriptedRun;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Whether what came of a run is what was to come of it. That nothing ran twice the invariants have judged already. */
 final class Judgement {
@@ -37,7 +38,12 @@ final class Judgement {
         scenario.expected().neverFenced().forEach(this::neverFenced);
         scenario.expected().placement().forEach(this::placed);
         scenario.expected().state().forEach(this::inState);
-        loadIsNoWorse();
+        scenario.affinities().forEach(this::kept);
+        if (scenario.scheduler() == null) {
+            loadIsNoWorse();
+        } else {
+            peakIsNoWorse();
+        }
         return faults;
     }
 
@@ -68,7 +74,13 @@ final class Judgement {
                 .noneMatch(runner -> runner.node().equals(node) && runner.incarnation().equals(life));
     }
 
+    /** The other manager does not notice when a node without guests is switched off. Holdfast records that as a fence. */
     private void neverFenced(String node) {
+        boolean wasSwitchedOff = scenario.timeline().stream().anyMatch(step -> step.verb().equals("power_off") && step.text("node").equals(node));
+        if (wasSwitchedOff && run.decided(GuestEvent.RunnerDischarged.class).stream()
+                .noneMatch(end -> end.runner().node().equals(node) && end.reportedAt() == null)) {
+            return;
+        }
         require(first(event -> event instanceof NodeEvent.NodeFenced(String name, var life, var proof)
                 && name.equals(node)) == null, node + " was fenced");
     }
@@ -86,15 +98,53 @@ final class Judgement {
 
     private void placed(String id, String expected) {
         String actual = run.runner(Translation.guest(id)).orElse(null);
-        boolean free = expected != null
-                && scenario.expected().decidedBy().getOrDefault(id, "unmoved").equals("manager")
-                && translation.ruleOf(id).isEmpty();
-        if (free) {
-            require(actual != null && !run.state().node(actual).maintenance(),
+        if (expected != null && actual != null && isFree(id, expected) && priority(id, actual) == priority(id, expected)) {
+            require(actual.equals(expected) || !run.state().node(actual).maintenance(),
                     id + " runs on " + actual + ", expected a node such as " + expected);
         } else {
             require(Objects.equals(actual, expected), id + " runs on " + actual + ", expected " + expected);
         }
+    }
+
+    /** Whether the manager chose that node, or chose to move other guests instead. The way back to a drained node is no choice. */
+    private boolean isFree(String id, String expected) {
+        Map<String, String> decidedBy = scenario.expected().decidedBy();
+        Scenario.Scheduler scheduler = scenario.scheduler();
+        boolean choosesWhoMoves = scheduler != null && (scheduler.onStart() || scheduler.balancing() != null) || translation.beginsMisplaced();
+        boolean returns = scenario.services().containsKey(id) && scenario.services().get(id).node().equals(expected)
+                && (scenario.policy() == ShutdownPolicy.MIGRATE
+                        || scenario.timeline().stream().anyMatch(step -> step.verb().equals("maintenance_off")));
+        return switch (decidedBy.getOrDefault(id, "unmoved")) {
+            case "manager" -> !returns;
+            case "unmoved" -> choosesWhoMoves && decidedBy.containsValue("manager");
+            default -> false;
+        };
+    }
+
+    private int priority(String id, String node) {
+        return translation.ruleOf(id).map(rule -> rule.nodes().getOrDefault(node, -1)).orElse(0);
+    }
+
+    private void kept(Scenario.Affinity rule) {
+        List<String> nodes = rule.services().stream().flatMap(id -> run.runner(Translation.guest(id)).stream()).toList();
+        require(Translation.keeps(rule, nodes), rule.services() + " run on " + nodes);
+    }
+
+    /** The two weigh processor and memory differently, so the busiest node may have a tenth more. */
+    private void peakIsNoWorse() {
+        double expected = peak(scenario.expected().placement()::get);
+        double actual = peak(id -> run.runner(Translation.guest(id)).orElse(null));
+        require(actual <= 1.1 * expected, "the busiest node has a load of %.3f, expected %.3f".formatted(actual, expected));
+    }
+
+    private double peak(UnaryOperator<String> placement) {
+        Map<String, Double> loads = new HashMap<>();
+        for (String id : scenario.expected().placement().keySet()) {
+            if (placement.apply(id) instanceof String node && run.state().guests().get(Translation.guest(id)) instanceof GuestState guest) {
+                loads.merge(node, guest.demand().shareOf(scenario.scheduler().nodes().get(node)), Double::sum);
+            }
+        }
+        return loads.values().stream().reduce(0.0, Math::max);
     }
 
     private void inState(String id, String expected) {
@@ -102,17 +152,9 @@ final class Judgement {
         boolean managed = guest != null && !guest.removing();
         boolean expectedManaged = scenario.expected().managed().getOrDefault(id, true);
         require(managed == expectedManaged, id + " is " + (managed ? "" : "not ") + "managed");
-        require(Objects.equals(state(guest), expected), id + " is " + state(guest) + ", expected " + expected);
-    }
-
-    private static String state(GuestState guest) {
-        if (guest == null || guest.removing() || guest.requested() == RequestedState.IGNORED) {
-            return null;
-        }
-        if (guest.phase() instanceof GuestPhase.Errored) {
-            return "error";
-        }
-        return guest.requested() == RequestedState.STARTED ? "started" : "stopped";
+        List<String> words = StateWords.of(run.state(), guest);
+        require(expected == null ? words.isEmpty() : words.contains(expected),
+                id + " is " + (words.isEmpty() ? null : words.getFirst()) + ", expected " + expected);
     }
 
     /** Where the choice was free it must not crowd a node more than expected. */

@@ -2,10 +2,13 @@ package dev.holdfast.simulator.conformance;
 
 import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.simulator.scenario.Action;
 import dev.holdfast.simulator.scenario.ScriptedRun;
 import dev.holdfast.simulator.scenario.Setting;
@@ -15,7 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /** One scenario played: what a person would do besides, such as waiting for a node to be free, is done here. */
 final class Performance {
@@ -33,6 +38,7 @@ final class Performance {
     private final Translation translation;
     private final ScriptedRun run;
     private final Map<String, Scenario.Service> services;
+    private final Map<String, Usage> used = new HashMap<>();
     private final List<Errand> errands = new ArrayList<>();
 
     Performance(Scenario scenario) {
@@ -49,9 +55,14 @@ final class Performance {
      * @throws dev.holdfast.simulator.invariant.Violation if an invariant does not hold
      */
     ScriptedRun play() {
+        Scenario.Scheduler scheduler = scenario.scheduler();
+        if (scheduler != null) {
+            scheduler.nodes().forEach((node, size) -> run.act(new Action.HostIs(node, size, UpsStatus.NONE)));
+            errand(() -> run.state().hasCurrentRules(), scenario.end(), () -> ask(new OperatorCommand.SetBalancing(scheduler.balancing())));
+        }
         scenario.services().forEach((id, service) -> errand(
                 () -> run.now().compareTo(SETTLES_WITHIN) > 0 && isThere(service.node()), scenario.end(),
-                () -> add(id, service)));
+                () -> add(id, service, false)));
         List<Scenario.Step> left = new ArrayList<>(scenario.timeline());
         while (run.now().compareTo(scenario.end()) < 0) {
             while (!left.isEmpty() && left.getFirst().at().compareTo(run.now()) <= 0) {
@@ -78,11 +89,12 @@ final class Performance {
     }
 
     private boolean isThere(String node) {
-        return run.state().settings() != null && run.state().node(node).isLive();
+        return run.state().settings() != null && run.state().node(node).isLive()
+                && (scenario.scheduler() == null || run.state().plans().hosts().size() >= run.state().liveVoters());
     }
 
-    /** It is declared, sent to its node, and only then started if it is to be. */
-    private void add(String id, Scenario.Service service) {
+    /** It is declared, sent to its node, and only then started if it is to be. Rules between guests come once it is there. */
+    private void add(String id, Scenario.Service service, boolean runsAlready) {
         String guest = Translation.guest(id);
         if (service.failingStarts() > 0) {
             run.act(new Action.FailStarts(guest, service.failOnlyOn(), service.failingStarts()));
@@ -90,13 +102,34 @@ final class Performance {
         if (service.unstoppable()) {
             run.act(new Action.FailStops(guest, ALWAYS));
         }
-        run.act(new Action.Declare(translation.spec(id, service)));
+        run.act(new Action.FailMoves(guest, service.failingMoves()));
+        boolean goesAnywhere = !runsAlready && scenario.scheduler() != null && scenario.scheduler().onStart();
+        GuestSpec spec = sized(id, translation.spec(id, service));
+        run.act(new Action.Declare(goesAnywhere ? translation.withAffinity(id, spec) : spec));
         errand(() -> run.state().guests().containsKey(guest), scenario.end(), () -> {
-            ask(new OperatorCommand.Switchover(guest, service.node()));
+            if (!goesAnywhere) {
+                ask(new OperatorCommand.Switchover(guest, service.node()));
+            }
             if (service.state() == RequestedState.STARTED) {
                 ask(new OperatorCommand.RequestStart(guest));
             }
         });
+        change(guest, SETTLES_WITHIN, declared -> translation.withAffinity(id, declared));
+    }
+
+    private GuestSpec sized(String id, GuestSpec spec) {
+        Scenario.Scheduler scheduler = scenario.scheduler();
+        if (scheduler != null && scheduler.used() != null) {
+            run.act(new Action.Uses(spec.name(), used.computeIfAbsent(id, _ -> scheduler.used().getOrDefault(id, Scenario.Scheduler.USED))));
+        }
+        return scheduler == null ? spec : Translation.withSize(spec, scheduler.declared().getOrDefault(id, Scenario.Scheduler.DECLARED));
+    }
+
+    /** As 'guest set' does it, after that time. */
+    private void change(String name, Duration after, UnaryOperator<GuestSpec> change) {
+        errand(() -> false, run.now().plus(after), () -> Optional.ofNullable(run.state().guests().get(name))
+                .filter(guest -> !change.apply(guest.spec()).equals(guest.spec()))
+                .ifPresent(guest -> run.act(new Action.Declare(change.apply(guest.spec()).with(GuestSpec::requestedState, guest.requested())))));
     }
 
     private void ask(OperatorCommand.Request request) {
@@ -105,7 +138,17 @@ final class Performance {
 
     private void perform(Scenario.Step step) {
         switch (step.verb()) {
-            case "delay" -> { }
+            // Holdfast has no rounds, no locks and no agent beside the node, and its rules do not depend on versions.
+            case "delay", "skip_rounds", "restart_agent", "set_node_version", "lock_service" -> { }
+            case "disarm" -> errand(() -> run.state().nodes().values().stream().allMatch(node -> node.isLive() || !node.mayRunWhatItNames()),
+                    scenario.end(), () -> ask(new OperatorCommand.Disarm(Duration.ofDays(1))));
+            case "arm" -> arm();
+            case "manager_daemon_stop" -> run.act(new Action.StoreFails(step.text("node")));
+            case "maintenance_off" -> ask(new OperatorCommand.EndMaintenance(step.text("node")));
+            case "set_static_stats" -> change(guest(step), ROUND.multipliedBy(3),
+                    spec -> Translation.withSize(spec, step.usage("maxcpu", "maxmem_mib", Usage.declared(spec))));
+            case "set_dynamic_stats" -> Optional.ofNullable(used.computeIfPresent(step.text("sid"), (_, old) -> step.usage("cpu", "mem_mib", old)))
+                    .ifPresent(usage -> run.act(new Action.Uses(guest(step), usage)));
             case "power_on" -> {
                 run.act(new Action.PowerOn(step.text("node")));
                 run.act(new Action.Heal(step.text("node")));
@@ -121,11 +164,18 @@ final class Performance {
             case "reboot" -> shutDown(step.text("node"), true);
             case "set_requested_state" -> ask(Translation.request(guest(step), state(step)));
             case "stop" -> ask(new OperatorCommand.RequestStop(guest(step)));
-            case "migrate", "relocate" -> ask(new OperatorCommand.Switchover(guest(step), step.text("target")));
+            case "migrate", "relocate", "move_outside_ha" -> ask(new OperatorCommand.Switchover(guest(step), step.text("target")));
             case "delete_service" -> ask(new OperatorCommand.RemoveGuest(guest(step), true));
             case "add_service" -> addService(step);
             default -> throw new IllegalArgumentException("no verb '" + step.verb() + "'");
         }
+    }
+
+    /** The person confirms which nodes are off. */
+    private void arm() {
+        ask(new OperatorCommand.Arm());
+        scenario.nodes().stream().filter(node -> !run.isOn(node) && run.state().node(node).mayRunWhatItNames())
+                .forEach(node -> ask(new OperatorCommand.ConfirmOff(node)));
     }
 
     private static String guest(Scenario.Step step) {
@@ -140,14 +190,15 @@ final class Performance {
         Scenario.Service service = services.getOrDefault(
                 step.text("sid"),
                 new Scenario.Service(step.text("node"), state(step), 1, 1, true, 0, null, 0, false));
-        add(step.text("sid"), service);
+        add(step.text("sid"), service, Boolean.TRUE.equals(step.args().get("already_running")));
     }
 
     /** As 'node stop' does it: asks, waits until nothing holds the node or patience ends, stops the services, switches off. */
     private void shutDown(String node, boolean reboot) {
         int before = leaving(node);
         ask(new OperatorCommand.ShutdownNode(node, scenario.policy(), reboot));
-        Duration latest = run.now().plus(PATIENCE);
+        boolean movesFail = services.values().stream().anyMatch(service -> service.failingMoves() > 0);
+        Duration latest = movesFail ? scenario.end() : run.now().plus(PATIENCE);
         errand(() -> leaving(node) > before && Departure.holding(run.state(), node).isEmpty(), latest, () -> {
             run.act(new Action.Stop(node));
             errand(() -> run.isStopped(node), run.now().plus(PATIENCE), () -> switchOff(node, reboot));

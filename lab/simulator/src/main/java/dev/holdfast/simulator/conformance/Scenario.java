@@ -2,6 +2,8 @@ package dev.holdfast.simulator.conformance;
 
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.plan.BalancePolicy;
+import dev.holdfast.core.plan.Usage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +17,12 @@ import java.util.Map;
  * @param policy what becomes of the guests of a node that is shut down
  * @param manager the node that it takes for the decision maker's; null if it does not matter
  * @param foreign facts that the scenario needs and that are none of the above: a word for each
+ * @param scheduler null if guests are only counted
  */
 public record Scenario(
         String name, String group, String portability, Duration end, List<String> nodes, Map<String, Service> services,
         List<Rule> rules, ShutdownPolicy policy, String manager, List<Step> timeline, List<String> foreign,
-        Expected expected) {
+        Expected expected, List<Affinity> affinities, Scheduler scheduler) {
 
     public Scenario {
         nodes = List.copyOf(nodes);
@@ -50,6 +53,24 @@ public record Scenario(
      */
     public record Rule(List<String> services, Map<String, Integer> nodes, boolean strict) {}
 
+    /** Services that must run on one node, or each on another. */
+    public record Affinity(List<String> services, boolean together) {}
+
+    /**
+     * Placement by load.
+     *
+     * @param used null if only what is declared counts
+     * @param onStart whether a service that is started may go to any node
+     * @param balancing null if it is off
+     */
+    public record Scheduler(
+            Map<String, Usage> nodes, Map<String, Usage> declared, Map<String, Usage> used, boolean onStart, BalancePolicy balancing) {
+
+        /** Of a service that says nothing. */
+        public static final Usage DECLARED = new Usage(4000, 4L << 30);
+        public static final Usage USED = new Usage(2000, 2L << 30);
+    }
+
     /** Something that is done at a time. */
     public record Step(Duration at, String verb, Map<String, Object> args) {
 
@@ -59,6 +80,13 @@ public record Scenario(
                 throw new IllegalArgumentException(verb + " at " + at.toSeconds() + " s: " + arg + " must be given");
             }
             return value.toString();
+        }
+
+        /** In processors and MiB; what is not given stays. */
+        Usage usage(String cpus, String mib, Usage before) {
+            return new Usage(
+                    args.get(cpus) instanceof Number given ? Math.round(1000 * given.doubleValue()) : before.milliCpus(),
+                    args.get(mib) instanceof Number given ? given.longValue() << 20 : before.memoryBytes());
         }
 
         boolean flag(String arg) {
@@ -71,7 +99,7 @@ public record Scenario(
      *
      * @param fenced nodes that counted as dead, and the latest time of it
      * @param placement per service the node that it runs on; null for none
-     * @param state per service started, stopped or error; null if nothing is wanted of it
+     * @param state per service a word of {@link StateWords}; null if nothing is wanted of it
      * @param managed per service whether it is still the manager's
      * @param decidedBy per service what put it there: unmoved, operator or manager
      */

@@ -1,7 +1,5 @@
 package dev.holdfast.simulator.conformance;
 
-import dev.holdfast.core.node.ShutdownPolicy;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,15 +8,9 @@ final class Support {
 
     private static final Set<String> VERBS = Set.of(
             "add_service", "delay", "delete_service", "maintenance_on", "migrate", "network_off", "network_on",
-            "power_off", "power_on", "reboot", "relocate", "set_requested_state", "shutdown", "stop", "store_fault");
-
-    private static final Map<String, String> MISSING = Map.of(
-            "arm", "it cannot be disarmed: leases and guards are never released while guests run",
-            "disarm", "it cannot be disarmed: leases and guards are never released while guests run",
-            "lock_service", "guests have no locks of others",
-            "maintenance_off", "a guest that left for maintenance does not go back by itself",
-            "manager_daemon_stop", "the decision maker has no service of its own to stop",
-            "move_outside_ha", "nobody but the cluster moves a guest");
+            "power_off", "power_on", "reboot", "relocate", "set_requested_state", "shutdown", "stop", "store_fault",
+            "arm", "disarm", "maintenance_off", "manager_daemon_stop", "move_outside_ha", "restart_agent", "set_dynamic_stats",
+            "set_node_version", "set_static_stats", "skip_rounds", "lock_service");
 
     private Support() {}
 
@@ -28,18 +20,13 @@ final class Support {
             return Optional.of(String.join("; ", scenario.foreign()));
         }
         for (Scenario.Step step : scenario.timeline()) {
+            if (step.verb().equals("lock_service") && !"backup".equals(step.args().getOrDefault("lock", "backup"))) {
+                return Optional.of("it tests a lock in the other manager's guest files, which Holdfast does not have");
+            }
             if (!VERBS.contains(step.verb())) {
-                return Optional.of(MISSING.getOrDefault(step.verb(), "nothing here is like " + step.verb()));
-            }
-            if (step.verb().equals("add_service") && step.flag("already_running")) {
-                return Optional.of("no process is taken over that the cluster did not start");
-            }
-            if (step.verb().equals("reboot") && scenario.policy() == ShutdownPolicy.MIGRATE) {
-                return Optional.of("a guest that left for a reboot does not go back by itself");
+                return Optional.of("nothing here is like " + step.verb());
             }
         }
-        return scenario.services().values().stream().anyMatch(service -> service.failingMoves() > 0)
-                ? Optional.of("a guest has no part in its move that could fail")
-                : Optional.empty();
+        return Optional.empty();
     }
 }

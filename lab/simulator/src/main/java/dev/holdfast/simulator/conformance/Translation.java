@@ -3,8 +3,10 @@ package dev.holdfast.simulator.conformance;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.simulator.scenario.Guests;
 import java.time.Duration;
 import java.util.Comparator;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Services, rules and requested states in our words. */
 final class Translation {
@@ -37,11 +40,35 @@ final class Translation {
                 .set(RestartPolicy::maxBackOff, Duration.ofSeconds(8))
                 .set(RestartPolicy::maxRelocations, service.maxRelocate())
                 .set(RestartPolicy::relocationWindow, Duration.ofHours(2))
-                .set(RestartPolicy::retryError, Duration.ZERO)
+                // Where a rule leaves no other node, the other manager spends a relocation on the same one.
+                .set(RestartPolicy::retryError, partners(id, false).isEmpty() ? Duration.ZERO : Duration.ofMinutes(1))
                 .build();
         RequestedState first =
                 service.state() == RequestedState.STARTED ? RequestedState.STOPPED : service.state();
-        return Guests.of(guest(id), restart, REPLICATED, null, nodes(id, service), first);
+        return Guests.of(guest(id), restart, REPLICATED, null, nodes(id, service).with(NodeRules::comeBack, true), first);
+    }
+
+    GuestSpec withAffinity(String id, GuestSpec spec) {
+        return spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::together, partners(id, true)).with(NodeRules::apart, partners(id, false)));
+    }
+
+    private List<String> partners(String id, boolean together) {
+        return scenario.affinities().stream().filter(rule -> rule.together() == together && rule.services().contains(id))
+                .flatMap(rule -> rule.services().stream()).filter(other -> !other.equals(id)).distinct().map(Translation::guest).toList();
+    }
+
+    /** Whether the services break a rule between them where they are at first. */
+    boolean beginsMisplaced() {
+        return !scenario.affinities().stream().allMatch(rule ->
+                keeps(rule, rule.services().stream().filter(scenario.services()::containsKey).map(id -> scenario.services().get(id).node()).toList()));
+    }
+
+    static boolean keeps(Scenario.Affinity rule, List<String> nodes) {
+        return rule.together() ? Set.copyOf(nodes).size() <= 1 : Set.copyOf(nodes).size() == nodes.size();
+    }
+
+    static GuestSpec withSize(GuestSpec spec, Usage size) {
+        return spec.with(GuestSpec::limits, new ResourceLimits(Math.max(16L << 20, size.memoryBytes()), (int) Math.max(10, size.milliCpus())));
     }
 
     private NodeRules nodes(String id, Scenario.Service service) {

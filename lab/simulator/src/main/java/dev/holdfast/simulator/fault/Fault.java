@@ -62,6 +62,8 @@ public enum Fault {
     FENCE_COMMAND("fence-command", true, "somebody tests, checks, switches off or switches on a node at the worst moment"),
     LEVEL_CHANGED("level-changed", true, "a level is set to other outlets, perhaps those of another machine"),
     MIGRATION("migration", true, "a machine migrates live, and at some step it is cancelled or one side fails; odd seeds have machines"),
+    DISARM("disarm", true, "the cluster is disarmed, and armed again"),
+    PLANNED_WORK("planned-work", true, "rules or loads change, a battery runs low, or all hosts stop or reboot; in half of the seeds"),
     CLOCK_WRONG("clock-wrong", false, "a node's clock runs slower or faster than rho allows"),
     WATCHDOG_LATE("watchdog-late", false, "a guard kills later than the margin allows"),
     LOST_UNSEEN("lost-unseen", false, "acknowledged records vanish from the heartbeat log without a trace"),

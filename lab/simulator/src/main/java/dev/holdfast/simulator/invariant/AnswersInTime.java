@@ -25,7 +25,7 @@ public final class AnswersInTime extends Invariant {
         }
         boolean answers = guest.phase() instanceof GuestPhase.Running running && running.answering()
                 && state.node(running.runner().node()).isLive();
-        return answers || guest.phase() instanceof GuestPhase.Idle && guest.waiting() != null;
+        return answers || guest.waiting() != null && (guest.phase() instanceof GuestPhase.Idle || guest.phase() instanceof GuestPhase.Promoted);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -75,7 +76,8 @@ public final class EvidenceSuffices extends Invariant {
             beats.all.removeFirst();
         }
         Duration named = beat.leaseAndWd();
-        beats.silence = named.compareTo(beats.silence) > 0 ? named : beats.silence;
+        // Rule D3. LeaseIsUnbroken sees to it that the node has given the long lease up.
+        beats.silence = named.compareTo(beats.silence) > 0 || Disarming.isEndless(beats.silence) ? named : beats.silence;
     }
 
     @Override

@@ -51,6 +51,8 @@ public final class RefuserIsPassedOver extends Invariant {
         guest.replicas().forEach((node, replica) -> {
             boolean couldStart = state.isNode(node)
                     && state.node(node).takesGuests()
+                    && guest.spec().namedGuests().isEmpty()
+                    && state.guestsNaming(guest.name()).isEmpty()
                     && !guest.supervised().passedOver().contains(node)
                     && replica.isAtLeast(promote.minimum());
             require(!couldStart, promote.summary() + ", although it refused and " + node + " holds " + replica);

@@ -3,6 +3,8 @@ package dev.holdfast.simulator.mutation;
 import static dev.holdfast.simulator.fault.Fault.*;
 import static dev.holdfast.simulator.fault.Fault.AGENT_LATE;
 import static dev.holdfast.simulator.fault.Fault.BMC_SILENT;
+import static dev.holdfast.simulator.fault.Fault.DECIDER_LAG;
+import static dev.holdfast.simulator.fault.Fault.DISARM;
 import static dev.holdfast.simulator.fault.Fault.FENCE_COMMAND;
 import static dev.holdfast.simulator.fault.Fault.LEVEL_CHANGED;
 import static dev.holdfast.simulator.fault.Fault.LOG_GAP;
@@ -12,6 +14,7 @@ import static dev.holdfast.simulator.fault.Fault.OUTLET_TOUCHED;
 import static dev.holdfast.simulator.fault.Fault.PAIR_CUT;
 import static dev.holdfast.simulator.fault.Fault.PDU_CONFUSED;
 import static dev.holdfast.simulator.fault.Fault.PEER_CUT;
+import static dev.holdfast.simulator.fault.Fault.PLANNED_WORK;
 import static dev.holdfast.simulator.fault.Fault.POWER_LOSS;
 import static dev.holdfast.simulator.fault.Fault.SLOW_LOG;
 import static dev.holdfast.simulator.fault.Fault.STALL;
@@ -140,9 +143,27 @@ public enum Mutation {
     RUNS_BESIDE_SOURCE("runs-beside-source", "the target of a live migration runs before its source has ended",
             MirrorMutations.with(Parts.Slip.RUNS_BESIDE_SOURCE), MIGRATION, PEER_CUT),
     CANCELLED_UNASKED("cancelled-unasked", "the log ends a live migration without the word of its source",
-            MirrorMutations::cancelledUnasked, MIGRATION, CONSUMER_LAG, POWER_LOSS),
+            MirrorMutations::cancelledUnasked, MIGRATION, CONSUMER_LAG),
     SOURCE_LEFT_BEHIND("source-left-behind", "the source of a live migration does not get what the target writes",
-            MirrorMutations.with(Parts.Slip.SOURCE_LEFT_BEHIND), MIGRATION, POWER_LOSS);
+            MirrorMutations.with(Parts.Slip.SOURCE_LEFT_BEHIND), MIGRATION, POWER_LOSS),
+    ORDER_IGNORED("order-ignored", "a guest starts before those that it names answer",
+            PlanMutations::orderIgnored, PLANNED_WORK, POWER_LOSS),
+    APART_IGNORED("apart-ignored", "a guest comes to one that it must avoid",
+            PlanMutations::apartIgnored, PLANNED_WORK, POWER_LOSS),
+    TOGETHER_IGNORED("together-ignored", "a guest starts away from its partner",
+            PlanMutations::togetherIgnored, PLANNED_WORK, POWER_LOSS),
+    STOP_IGNORED("stop-ignored", "a guest starts while the whole cluster is stopped",
+            PlanMutations::stopIgnored, PLANNED_WORK, GUEST_CRASH),
+    BALANCING_RESTLESS("balancing-restless", "balancing forgets its last moves",
+            PlanMutations::restless, PLANNED_WORK),
+    DISARMED_FENCED("disarmed-fenced", "a disarmed node is fenced after the usual silence",
+            () -> PlanMutations.leaseForgotten(false), DISARM, CUT_OFF),
+    GAP_HIDES_DISARMING("gap-hides-disarming", "lost heartbeats are taken to have named the usual lease",
+            PlanMutations::gapHidesLease, DISARM, LOG_GAP, CUT_OFF, DECIDER_LAG),
+    ARMED_BY_ORDER("armed-by-order", "the order to arm is taken for the end of the long lease",
+            () -> PlanMutations.leaseForgotten(true), DISARM, CUT_OFF),
+    ARMED_UNHEARD("armed-unheard", "the cluster counts as armed while a silent node may still read the order to disarm",
+            PlanMutations::armedUnheard, DISARM, CUT_OFF);
 
     private final String id;
     private final String sentence;

@@ -17,7 +17,6 @@ import dev.holdfast.core.state.Frozen;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Sorted;
-import dev.holdfast.core.state.StorageState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -119,20 +118,7 @@ final class PowerMutations {
     }
 
     private static ClusterState with(ClusterState state, Frozen frozen) {
-        return new ClusterState(
-                state.settings(),
-                state.nextOffset(),
-                state.suspended(),
-                frozen,
-                state.coldStart(),
-                state.epochs(),
-                state.decisions(),
-                state.answered(),
-                state.nodes(),
-                state.guests(),
-                state.attention(),
-                state.clock(),
-                StorageState.NONE);
+        return state.withFrozen(frozen);
     }
 
     static Parts orderNotCompared() {

@@ -3,6 +3,8 @@ package dev.holdfast.simulator.scenario;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.plan.Usage;
 import java.time.Duration;
 
 /** Something that is done to a cluster. */
@@ -85,6 +87,15 @@ public sealed interface Action {
      * @param count how many on each node, from now on; 0 ends an earlier one
      */
     record FailStops(String guest, int count) implements Action {}
+
+    /** So many of the guest's next moves from each node fail, because its last increment does. */
+    record FailMoves(String guest, int count) implements Action {}
+
+    /** The node reports that size and that UPS from now on. */
+    record HostIs(String node, Usage capacity, UpsStatus ups) implements OnNode {}
+
+    /** The guest uses so much from now on. */
+    record Uses(String guest, Usage usage) implements Action {}
 
     /** A guest is declared, or its specification changed, as by {@code guest add}. */
     record Declare(GuestSpec spec) implements Action {}

@@ -92,7 +92,7 @@ public final class ScriptedRun {
             case Action.CutReplication(String one, String other) -> known(one, other);
             case Action.HealReplication(String one, String other) -> known(one, other);
             case Action.FailStarts fail -> known(fail.onlyOn() == null ? setting.nodes().getFirst() : fail.onlyOn());
-            case Action.FailStops fail -> { }
+            case Action.FailStops _, Action.FailMoves _, Action.Uses _ -> { }
             case Action.StallLog stall -> { }
             case Action.Crash crash -> { }
             case Action.Declare declare -> { }
@@ -132,6 +132,9 @@ public final class ScriptedRun {
             case Action.Crash crash -> cluster.crash(crash.guest());
             case Action.FailStarts fail -> cluster.failStarts(fail.guest(), fail.onlyOn(), fail.count());
             case Action.FailStops fail -> cluster.failStops(fail.guest(), fail.count());
+            case Action.FailMoves fail -> cluster.failMoves(fail.guest(), fail.count());
+            case Action.HostIs host -> cluster.hostIs(host.node(), host.capacity(), host.ups());
+            case Action.Uses uses -> cluster.uses(uses.guest(), uses.usage());
             case Action.Declare declare -> cluster.declare(declare.spec());
             case Action.Ask ask -> cluster.ask(ask.request());
         }

@@ -12,6 +12,7 @@ final class Beginning {
     static void declare(World world, String guest, Chance chance) {
         GuestSpec spec = world.hasMachines ? Setup.machine(guest, chance) : Setup.guest(guest, chance);
         world.log.write(world.log.specs, guest, new GuestSpecChange(
-                "declare-" + guest + "-" + world.log.specs.end(), "somebody", "simulated", Instant.EPOCH, spec));
+                "declare-" + guest + "-" + world.log.specs.end(), "somebody", "simulated", Instant.EPOCH,
+                world.hasPlans ? PlanStrikes.withRules(spec, chance) : spec));
     }
 }

@@ -23,6 +23,7 @@ import dev.holdfast.simulator.invariant.NoRollback;
 import dev.holdfast.simulator.invariant.NoSilentLoss;
 import dev.holdfast.simulator.invariant.OffIsTrue;
 import dev.holdfast.simulator.invariant.OwnFenceEndsLease;
+import dev.holdfast.simulator.invariant.PlansAreKept;
 import dev.holdfast.simulator.invariant.PowerStep;
 import dev.holdfast.simulator.invariant.RefuserIsPassedOver;
 import dev.holdfast.simulator.invariant.Run;
@@ -52,7 +53,7 @@ public final class Judges {
                 new NoDoubleRun(), new LeaseIsUnbroken(), new RunningIsPossible(), new FencedNeverActs(),
                 new EpochsNeverRepeat(), new EvidenceSuffices(rho), new NoSilentLoss(), new NoRollback(),
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
-                new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver()));
+                new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver(), new PlansAreKept()));
     }
 
     /** These, and those of power fencing. */

@@ -168,7 +168,7 @@ public final class Life extends Services {
                 machine.bareWatchdog ? "device" : "process", settings.version());
         settingsVersion = settings.version();
         beating = new Beating(
-                pulse, settings.timing(), world.parts.lease(), new Clocks(), this::seenThen, running::now,
+                pulse, settings.timingOfNodes(), world.parts.lease(), new Clocks(), this::seenThen, running::now,
                 () -> machine.pool, () -> null);
         feeder = new Feeder(beating, new FedGuard());
         if (world.namesRoles) {
@@ -247,6 +247,9 @@ public final class Life extends Services {
             beating.acknowledged(send, offset);
             if (beat.seq() % BEATS_BETWEEN_CHECKS == FIRST_CHECK) {
                 reportReadiness();
+            }
+            if (beat.seq() >= FIRST_CHECK) {
+                machine.host.report(this);
             }
             beating.newestAcknowledged().ifPresent(machine.disk::file);
             if (sentAt >= lastAckedSend) {
@@ -406,7 +409,7 @@ public final class Life extends Services {
             switch (event) {
                 case SettingsApplied(ClusterSettings next) -> {
                     if (SettingsRule.refusalByNode(settings, next) == null) {
-                        beating.offer(next.version(), next.timing());
+                        beating.offer(next.version(), next.timingOfNodes());
                     }
                 }
                 case NodeFenced fenced when fenced.ends(machine.name, incarnation) -> {

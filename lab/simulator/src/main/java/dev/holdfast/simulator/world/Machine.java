@@ -85,6 +85,11 @@ public final class Machine {
     /** Whether the trap that sprang last lets the services die after their act. */
     boolean diesAfterAct;
 
+    /** Per guest, how many of its next last increments fail. */
+    public final Map<String, Integer> failingMoves = new HashMap<>();
+    /** Its size, its UPS, and what its root allows. */
+    final Host host = new Host(this);
+
     Machine(World world, String name, boolean bareWatchdog) {
         this.world = world;
         this.name = name;

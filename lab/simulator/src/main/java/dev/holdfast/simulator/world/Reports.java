@@ -3,6 +3,7 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReadinessReport;
@@ -72,6 +73,7 @@ public final class Reports {
     private static String key(Message report) {
         return switch (report) {
             case GuestReport guest -> guest.guest();
+            case HostReport host -> host.node();
             case ReadinessReport readiness -> readiness.node();
             case ReplicaReport replica -> replica.guest();
             case FenceReport fence -> fence.node();

@@ -3,6 +3,8 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.fault.Planned;
@@ -108,6 +110,8 @@ public final class Simulation {
         }
         world.reportsReadiness = order.seed() % 8 != 0;
         world.hasMachines = order.faults().contains(Fault.MIGRATION) && order.seed() % 2 == 1;
+        world.hasPlans = (order.faults().contains(Fault.PLANNED_WORK) || order.faults().contains(Fault.DISARM)) && order.seed() % 4 >= 2;
+        world.machines.forEach(machine -> machine.host.capacity = world.hasPlans ? new Usage(8000, 64L << 30) : null);
         this.coldStarts = new ColdStarts(world);
         this.strikes = new Strikes(world, guests, coldStarts);
         this.plan = List.copyOf(plan(new Chance(chance.seed()), timing));
@@ -254,7 +258,7 @@ public final class Simulation {
             goesOn = runUntil(Math.min(deadline, world.now() + 5 * Chance.SECOND));
             // Whoever was being stopped meanwhile is started again.
             world.machines.stream().filter(machine -> machine.stopped).forEach(Machine::start);
-            if (allWell()) {
+            if (!new PlanStrikes(world, strikes.requests, setting).finish() && allWell()) {
                 break;
             }
         }
@@ -286,6 +290,7 @@ public final class Simulation {
         machine.repairDisk();
         Pools.repair(machine);
         machine.trap = null;
+        machine.host.ups = UpsStatus.NONE;
         machine.lateKill = 0;
         machine.agentsHangUntil = 0;
         machine.cutPeers.clear();

@@ -11,6 +11,8 @@ import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.invariant.NothingFails;
 import dev.holdfast.simulator.invariant.Run;
@@ -304,6 +306,19 @@ public final class SteadyCluster {
     public void ask(OperatorCommand.Request request) {
         onceTheLogTakesIt(() -> world.log.write(world.log.operator, request.target(), new OperatorCommand(
                 nextId(), "operator", "scripted", Instant.EPOCH, request)));
+    }
+
+    public void failMoves(String guest, int count) {
+        world.machines.forEach(machine -> machine.failingMoves.put(guest, count));
+    }
+
+    public void hostIs(String node, Usage capacity, UpsStatus ups) {
+        world.machine(node).host.capacity = capacity;
+        world.machine(node).host.ups = ups;
+    }
+
+    public void uses(String guest, Usage usage) {
+        world.usage.put(guest, usage);
     }
 
     private String nextId() {

@@ -154,6 +154,8 @@ final class Strikes {
             case AGENT_HANGS, AGENT_LATE, BMC_SILENT, PDU_CONFUSED, OUTLET_TOUCHED, ORDER_RE_READ, FENCER_DIES, FENCE_COMMAND,
                     LEVEL_CHANGED, LEVEL_LIES -> ofPower.strike(planned.fault(), chance, machine, span);
             case FALSE_FENCE -> fenceFalsely(planned, machine);
+            case DISARM -> new PlanStrikes(world, requests, chance).disarm();
+            case PLANNED_WORK -> new PlanStrikes(world, requests, chance).plan(machine);
             case MIGRATION -> new MigrationStrike(world, requests, chance, requests.someGuest(chance)).begin();
             case COMMAND -> {
                 struck(planned);

@@ -6,6 +6,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
@@ -47,6 +48,10 @@ public final class World {
     boolean namesRoles;
     /** Whether guests are virtual machines, which migrate live and may be mirrored. */
     boolean hasMachines;
+    /** Whether guests have an order, rules and a load, and people plan work. */
+    boolean hasPlans;
+    /** What guests use, where that is measured. */
+    final Map<String, Usage> usage = new HashMap<>();
     /** Whether nodes report which guests they can start. Without that, the rules are those during an upgrade. */
     boolean reportsReadiness = true;
     /** Guests that fail on every node, until then. */

@@ -119,19 +119,19 @@ class ConformanceTest {
 
     @Test
     void whatIsNotHereIsNeitherPassedNorFailed() {
-        step(60, "disarm", Map.of("mode", "freeze"));
+        step(60, "lock_service", Map.of("sid", GUEST, "lock", "create"));
         placement.put(GUEST, "n3");
 
         assertThat(judged().outcome()).isEqualTo(Outcome.NOT_SUPPORTED);
-        assertThat(judged().reason()).contains("disarmed");
+        assertThat(judged().reason()).contains("lock");
     }
 
     @Test
-    void aRebootUnderMigrateExpectsAWayBackThatIsNotHere() {
+    void aRebootUnderMigrateBringsTheGuestBack() {
         policy = ShutdownPolicy.MIGRATE;
         step(60, "reboot", Map.of("node", "n2"));
 
-        assertThat(judged().outcome()).isEqualTo(Outcome.NOT_SUPPORTED);
+        assertThat(judged().outcome()).isEqualTo(Outcome.PASSED);
     }
 
     private void step(int seconds, String verb, Map<String, Object> args) {
@@ -149,6 +149,6 @@ class ConformanceTest {
                 "sample", "sample", "any-manager", Duration.ofSeconds(240), List.of("n1", "n2", "n3"),
                 Map.of(GUEST, service), rules, policy, "n1", timeline, List.of(),
                 new Expected(
-                        fenced, neverFenced, placement, states, Map.of(GUEST, managed), Map.of(GUEST, decidedBy))));
+                        fenced, neverFenced, placement, states, Map.of(GUEST, managed), Map.of(GUEST, decidedBy)), List.of(), null));
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.JournalEntry.JournalCheckpoint;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.StorageEvent;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.input.Consumed;
@@ -101,7 +102,8 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
         } else if (topic.equals(TopicCatalogue.GUEST_SPECS.name()) || topic.equals(TopicCatalogue.REPLICA_REPORTS.name())
                 // A node reports its readiness under its own name.
                 || topic.equals(TopicCatalogue.GUEST_REPORTS.name())
-                        && !(inputs.read(Consumed.of(input)).input().body() instanceof ReadinessReport)) {
+                        && !(inputs.read(Consumed.of(input)).input().body() instanceof ReadinessReport)
+                        && !(inputs.read(Consumed.of(input)).input().body() instanceof HostReport)) {
             guests.add(key);
         }
     }

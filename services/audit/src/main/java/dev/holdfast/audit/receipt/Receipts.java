@@ -10,6 +10,7 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
@@ -249,7 +250,7 @@ public final class Receipts {
             case NodeEvent about -> ranOn.test(about.node());
             case ClusterEvent.CommandAnswered answer -> answer.target().equals(guest);
             case AttentionEvent _ -> false;
-            case ClusterEvent.SettingsApplied _, ClusterEvent.ClusterFrozen _, ClusterEvent.ClusterThawed _,
+            case PlanEvent _, ClusterEvent.SettingsApplied _, ClusterEvent.ClusterFrozen _, ClusterEvent.ClusterThawed _,
                     ClusterEvent.DecisionsSuspended _, ClusterEvent.DecisionsResumed _,
                     ClusterEvent.ColdStartNoticed _, ClusterEvent.ColdStartEnded _ -> true;
         };

@@ -15,6 +15,7 @@ import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
@@ -99,7 +100,7 @@ final class SupposedWorld {
     void resume(ClusterState recorded, NodeState node) {
         Map<String, NodeState> next = new TreeMap<>(nodes);
         if (!isLeftOut(node.name())) {
-            next.put(node.name(), recorded.settings() == null
+            next.put(node.name(), recorded.settings() == null || node.isDisarmed()
                     ? node
                     : node.withSilence(timing(recorded.settings().timing()).leaseAndWd()));
         }
@@ -115,7 +116,7 @@ final class SupposedWorld {
     private Input input(ClusterState before, Input recorded) {
         return switch (recorded.body()) {
             case NodeMessage message when isLeftOut(message.node()) -> silent(recorded);
-            case Heartbeat beat when before.settings() != null -> {
+            case Heartbeat beat when before.settings() != null && !Disarming.isEndless(beat.lease()) -> {
                 Timing named = timing(versions.getOrDefault(beat.settingsVersion(), before.settings().timing()));
                 yield new Input(
                         recorded.at(), recorded.heartbeatLog(), recorded.key(), beat.with(named.lease(), named.wd()));
@@ -139,7 +140,8 @@ final class SupposedWorld {
 
     /** The lease that would have been named by a beat. */
     Duration lease(ClusterState state, Heartbeat beat) {
-        return timing(versions.getOrDefault(beat.settingsVersion(), state.settings().timing())).lease();
+        return Disarming.isEndless(beat.lease()) ? beat.lease()
+                : timing(versions.getOrDefault(beat.settingsVersion(), state.settings().timing())).lease();
     }
 
     private Timing supposedFor(Timing recorded) {

@@ -63,4 +63,9 @@ public record NodeFolder(Path root) {
     public Path logs() {
         return root.resolve("logs");
     }
+
+    /** What this host's root allows the cluster to do with it, and its UPS. */
+    public Path hostYaml() {
+        return root.resolve("host.yaml");
+    }
 }

@@ -90,7 +90,7 @@ public final class Acts {
             case COPIES -> Stream.of(Act.RESUME);
             case BACKUP -> Stream.of(Act.BACK_UP, Act.PROVE);
             case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
-            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, FENCING, READINESS -> Stream.empty();
+            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, FENCING, READINESS, PLAN -> Stream.empty();
         };
         return buttons(
                 reading,
@@ -104,7 +104,7 @@ public final class Acts {
         return switch (finding.area()) {
             case GUEST, COPIES, BACKUP, READINESS -> Subject.guest(finding.subject());
             case NODE, GUARD, POOL, DISK, CLOCK, FENCING -> Subject.node(finding.subject());
-            case LOG, MAJORITY -> Subject.CLUSTER;
+            case LOG, MAJORITY, PLAN -> Subject.CLUSTER;
         };
     }
 

@@ -110,6 +110,9 @@ final class NodeQuestions {
                 && guestsHere().isEmpty()) {
             return "It was stopped in an orderly way, so the log does not fence it.";
         }
+        if (node.isDisarmed()) {
+            return "It is disarmed: its guests may run on, and its silence proves nothing.";
+        }
         long witnesses = state.settings().voters().stream()
                 .filter(voter -> state.node(voter).isLive())
                 .count();

@@ -150,9 +150,11 @@ final class ViewerSocket {
      */
     private static void end(WebSocketSession session, String reason) {
         String plain = reason.replaceAll("[^ -~]", "?");
-        CompletableFuture.delayedExecutor(CLOSES_WITHIN_SECONDS, TimeUnit.SECONDS).execute(session::close);
+        CompletableFuture.delayedExecutor(CLOSES_WITHIN_SECONDS, TimeUnit.SECONDS)
+                .execute(session::close);
         if (session.isOpen()) {
-            session.sendAsync(new CloseWebSocketFrame(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON))));
+            session.sendAsync(
+                    new CloseWebSocketFrame(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON))));
         }
     }
 }

@@ -149,7 +149,8 @@ public final class SampleReadings {
                 state.epochs(),
                 state.answered(),
                 attention,
-                StorageState.NONE);
+                StorageState.NONE,
+                state.plans());
         return withState(reading, view.with(Progress.of(state), state.nodes(), state.guests()));
     }
 

@@ -7,7 +7,7 @@ public sealed interface ClusterEvent extends Event
         permits ClusterEvent.SettingsApplied, ClusterEvent.SettingsRefused, ClusterEvent.ClusterFrozen,
                 ClusterEvent.ClusterThawed, ClusterEvent.DecisionsSuspended, ClusterEvent.DecisionsResumed,
                 ClusterEvent.ColdStartNoticed, ClusterEvent.ColdStartEnded, ClusterEvent.RecordRefused,
-                ClusterEvent.CommandAnswered, AttentionEvent {
+                ClusterEvent.CommandAnswered, AttentionEvent, PlanEvent {
 
     @Override
     default String entity() {

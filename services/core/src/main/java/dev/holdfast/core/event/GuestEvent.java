@@ -114,7 +114,7 @@ public sealed interface GuestEvent extends Event
         @Override
         public String summary() {
             return guest + " is to move" + (move.to() == null ? "" : " to " + move.to()) + ": "
-                    + move.purpose().name().toLowerCase(java.util.Locale.ROOT);
+                    + (move.cause() != null ? move.cause() : move.purpose().name().toLowerCase(java.util.Locale.ROOT));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.RoleEvent;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
@@ -66,6 +67,7 @@ public final class Fold {
             case ClusterEvent.ColdStartEnded ended -> state.withColdStart(null);
             case ClusterEvent.RecordRefused refused -> state;
             case ClusterEvent.CommandAnswered answered -> state.withAnswered(remembering(state, answered.commandId()));
+            case PlanEvent plan -> PlanFold.apply(state, plan);
             case AttentionEvent attention -> AttentionFold.apply(state, attention);
         };
     }
@@ -175,7 +177,7 @@ public final class Fold {
         return edited(state, state.guests().values(), wellAfterAll, edit -> edit.outage = null);
     }
 
-    private static ClusterState edited(
+    static ClusterState edited(
             ClusterState state, Collection<GuestState> among, Predicate<GuestState> which, Consumer<GuestEdit> change) {
         ClusterState next = state;
         for (GuestState guest : among) {

@@ -34,7 +34,7 @@ final class GenerationFold {
     }
 
     private static boolean isFinal(GuestEdit edit, Snapshot snapshot) {
-        return edit.finalSnapshot != null && edit.finalSnapshot.id().equals(snapshot.id());
+        return edit.plan.isFinal(snapshot, edit.finalSnapshot);
     }
 
     /** No decision comes twice, so no id does: not for a guest that is added again, nor in another cluster. */

@@ -7,6 +7,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.Discharged;
 import dev.holdfast.core.state.GuestPhase;
@@ -55,6 +56,7 @@ public final class GuestEdit {
     Mirror mirror;
     Migration migration;
     Map<String, Long> surplus;
+    GuestPlan plan;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -86,6 +88,7 @@ public final class GuestEdit {
         mirror = from.mirror();
         migration = from.migration();
         surplus = from.surplus();
+        plan = from.plan();
     }
 
     public GuestState done() {
@@ -93,6 +96,6 @@ public final class GuestEdit {
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
                 replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement,
-                generationId, snapshots, mirror, migration, surplus);
+                generationId, snapshots, mirror, migration, surplus, plan);
     }
 }

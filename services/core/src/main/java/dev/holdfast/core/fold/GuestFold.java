@@ -55,6 +55,7 @@ final class GuestFold {
         SupervisionFold.apply(state, edit, event);
         GenerationFold.apply(state, edit, event);
         SnapshotFold.apply(state, edit, event);
+        PlanFold.apply(state, edit, event);
         ClusterState next = change(state, edit, event);
         return next.withGuest(edit.done());
     }
@@ -118,8 +119,8 @@ final class GuestFold {
                 return state.withEpoch(e.epoch());
             }
             case GuestEvent.ReplicateFinal e -> {
-                // That of a stopped guest is for a backup, and moves nothing.
-                if (edit.requested == RequestedState.STARTED) {
+                // That of a stopped guest is for a backup or the stop of the cluster, and moves nothing.
+                if (edit.requested == RequestedState.STARTED && state.plans().stop() == null) {
                     edit.phase = new GuestPhase.Handing(
                             e.epoch(), e.node(), e.incarnation(), e.target(), e.targetIncarnation());
                     edit.finalSnapshot = null;
@@ -353,7 +354,7 @@ final class GuestFold {
         boolean wanted = edit.requested == RequestedState.STARTED && !edit.removing;
         // As a stop and a start by hand, a rollback is no outage, whose receipt would say that nothing was lost.
         boolean rollsBack = edit.replacement != null && edit.replacement.snapshot() != null && event.reportedAt() != null;
-        if (wanted && edit.outage == null && !rollsBack) {
+        if (wanted && edit.outage == null && !rollsBack && state.plans().stop() == null) {
             edit.outage = Outage.beginning(LogTimer.startingAfter(state.logOffset()));
         }
     }

@@ -62,7 +62,8 @@ final class MirrorFold {
         edit.surplus = Sorted.with(edit.surplus, other, migration.target().epoch());
         if (!edit.lastWriter.node().equals(kept)) {
             // An epoch of its own, so that its next snapshot is newer than any of the other node.
-            edit.lastWriter = new LastWriter(kept, migration.otherThan(other).incarnation(), state.epochs() + 1, null, true);
+            edit.lastWriter =
+                    new LastWriter(kept, migration.otherThan(other).incarnation(), state.epochs() + 1, null, true);
         }
     }
 

@@ -10,6 +10,8 @@ final class Checks {
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?");
 
+    private static final int MOST_GUESTS = 32;
+
     private final List<Violation> found = new ArrayList<>();
 
     /** Null, a guest's name, or one with a dot and a number behind it. */
@@ -74,6 +76,14 @@ final class Checks {
         if (!found.isEmpty()) {
             throw new InvalidGuestSpec(found);
         }
+    }
+
+    Checks guests(String field, List<String> names) {
+        given(field, names);
+        for (int i = 0; names != null && i < names.size(); i++) {
+            name(field + "[" + i + "]", names.get(i));
+        }
+        return names == null ? this : that(names.size() <= MOST_GUESTS, field, names.size() + " guests", "must name at most " + MOST_GUESTS);
     }
 
     private static String shortened(String value) {

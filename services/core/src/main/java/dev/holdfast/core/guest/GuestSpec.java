@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A guest as its owner describes it: one process tree with one replicated volume, running on at most one node.
@@ -39,12 +40,16 @@ import java.util.TreeMap;
  * @param machine        the virtual machine that it is; {@code null} means that it is a command
  * @param backup         where and how often it is backed up; {@code null} means never
  * @param storedAs       see {@link #storageName}; {@code null} means its name. The cluster sets it
+ * @param after          guests that must answer before it starts, for up to {@code afterLimit}
+ * @param requires       guests without which it does not run
+ * @param priority       -100 to 100; the higher starts first
  */
 public record GuestSpec(String name, List<String> command, Map<String, String> environment, VolumeKind volume,
                         String address, int port, ProbeSpec probe, RestartPolicy restart,
                         ReplicationPolicy replication, Duration maxDataLoss, RequestedState requestedState,
                         NodeRules nodes, Duration stopGrace, DrillPolicy drill, GuestNetwork network,
-                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup, String storedAs)
+                        RunAs runAs, ResourceLimits limits, MachineSpec machine, BackupPolicy backup, String storedAs,
+                        List<String> after, Duration afterLimit, List<String> requires, int priority, boolean stopOnBattery)
         implements Buildable<GuestSpec> {
 
     /** Stop grace of a spec that names none. */
@@ -81,6 +86,8 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
         if (nodes != null && replication != null) {
             nodes.checkAgainst(checks, replication);
         }
+        checks.guests("after", after).guests("requires", requires)
+                .between("afterLimit", afterLimit, Duration.ZERO, Duration.ofDays(1)).between("priority", priority, -100, 100);
         checks.given("requestedState", requestedState).given("nodes", nodes)
                 .between("stopGrace", stopGrace, Duration.ZERO, LONGEST_STOP_GRACE)
                 .given("drill", drill)
@@ -88,6 +95,8 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
                 .refuseIfAny();
         storedAs = name.equals(storedAs) ? null : storedAs;
         command = List.copyOf(command);
+        after = List.copyOf(after);
+        requires = List.copyOf(requires);
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
     }
 
@@ -99,6 +108,7 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
                 .set(GuestSpec::requestedState, RequestedState.STARTED)
                 .set(GuestSpec::nodes, NodeRules.ANY)
                 .set(GuestSpec::stopGrace, DEFAULT_STOP_GRACE)
+                .set(GuestSpec::afterLimit, Duration.ofMinutes(5))
                 .set(GuestSpec::drill, DrillPolicy.SWITCHOVER);
     }
 
@@ -125,5 +135,16 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
     /** The most that a failover may lose without a person's word; null for any. */
     public Duration lossLimit() {
         return maxDataLoss == null && replication.isSynchronous() ? Duration.ZERO : maxDataLoss;
+    }
+
+    /** The guests that start before it. */
+    public List<String> predecessors() {
+        return requires.isEmpty() ? after : Stream.concat(after.stream(), requires.stream()).distinct().toList();
+    }
+
+    /** All guests that its order and its rules name. */
+    public List<String> namedGuests() {
+        return Stream.of(after, requires, nodes.together(), nodes.apart(), nodes.preferTogether(), nodes.preferApart())
+                .flatMap(List::stream).distinct().toList();
     }
 }

@@ -12,8 +12,11 @@ import java.util.List;
  * @param failback  whether a running guest moves to a preferred node that has come back; a short outage each time
  * @param leaveUnfitPool whether a running guest moves off a node whose pool is full or faulted, if another can take
  *     it; a short outage each time
+ * @param together  other guests; this and the next three rules bind both sides
+ * @param comeBack  whether it returns to a node that was drained
  */
-public record NodeRules(List<String> allowed, List<String> preferred, boolean failback, boolean leaveUnfitPool)
+public record NodeRules(List<String> allowed, List<String> preferred, boolean failback, boolean leaveUnfitPool,
+        List<String> together, List<String> apart, List<String> preferTogether, List<String> preferApart, boolean comeBack)
         implements Buildable<NodeRules> {
 
     /** Anywhere, without preference. */
@@ -26,6 +29,7 @@ public record NodeRules(List<String> allowed, List<String> preferred, boolean fa
         checks.refuseIfAny();
         checkNames(checks, "allowed", allowed);
         checkNames(checks, "preferred", preferred);
+        checks.guests("together", together).guests("apart", apart).guests("preferTogether", preferTogether).guests("preferApart", preferApart);
         for (String node : preferred) {
             checks.that(allowed.isEmpty() || allowed.contains(node), "preferred", node,
                     "must also be in allowed %s, or allowed must be empty".formatted(allowed));
@@ -33,6 +37,10 @@ public record NodeRules(List<String> allowed, List<String> preferred, boolean fa
         checks.refuseIfAny();
         allowed = List.copyOf(allowed);
         preferred = List.copyOf(preferred);
+        together = List.copyOf(together);
+        apart = List.copyOf(apart);
+        preferTogether = List.copyOf(preferTogether);
+        preferApart = List.copyOf(preferApart);
     }
 
     public static RecordBuilder<NodeRules> builder() {

@@ -54,12 +54,18 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         }
         List<Finding> findings = new ArrayList<>(facts.reported());
         log(facts, lease, findings);
+        findings.addAll(PlanFindings.of(state));
+        if (state.plans().stop() != null) {
+            // Guests and nodes are meant to be away.
+            return new ClusterHealth(true, findings, "");
+        }
         majority(facts, findings);
         GuestFindings guests = new GuestFindings(facts);
         state.guests().values().forEach(guest -> findings.addAll(guests.of(guest)));
         state.settings().nodes().forEach(node -> node(state, state.node(node), findings));
         findings.addAll(ReadinessFindings.of(state));
-        findings.sort(Comparator.comparing((Finding finding) -> !finding.fails()).thenComparing(Finding::area));
+        findings.sort(Comparator.comparing((Finding finding) -> finding.area() != Area.PLAN)
+                .thenComparing(finding -> !finding.fails()).thenComparing(Finding::area));
         long answering = state.guests().values().stream().filter(GuestFindings::answers).count();
         long changing = state.guests().values().stream().filter(guest -> PlannedChange.isUnderWay(guest, facts)).count();
         return new ClusterHealth(true, findings, state.settings().nodes().size() + " nodes are live, " + answering
@@ -103,8 +109,8 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
     private static void log(HealthFacts facts, Duration lease, List<Finding> findings) {
         if (facts.age().compareTo(STANDS_STILL) >= 0) {
             findings.add(Finding.failure(Area.LOG, Finding.CLUSTER,
-                    "No heartbeat for " + rounded(facts.age()) + ": guests are killed if none arrives within a lease ("
-                            + DurationText.of(lease) + ")",
+                    "No heartbeat for " + rounded(facts.age()) + (facts.state().settings().disarmed() ? ""
+                            : ": guests are killed if none arrives within a lease (" + DurationText.of(lease) + ")"),
                     "check again: a broker may be taking over"));
         }
         if (facts.undecided().compareTo(lease) >= 0) {

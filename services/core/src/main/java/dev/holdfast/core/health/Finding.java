@@ -39,7 +39,9 @@ public record Finding(Area area, String subject, boolean fails, String says, Str
         /** The devices that cut the power of a node. */
         FENCING,
         /** Whether another node could start a guest. */
-        READINESS
+        READINESS,
+        /** Planned work, and the power of the hosts. */
+        PLAN
     }
 
     public Finding {

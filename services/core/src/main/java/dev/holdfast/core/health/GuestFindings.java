@@ -97,7 +97,9 @@ public final class GuestFindings {
         } else if (guest.phase() instanceof GuestPhase.Running running) {
             if (!facts.state().node(running.runner().node()).isLive()) {
                 findings.add(failed(name, "ran on " + running.runner().node() + ", which is not live",
-                        "it starts elsewhere once that node is fenced"));
+                        facts.state().node(running.runner().node()).isDisarmed()
+                                ? "it may well run on; if that node has no power, run 'fence confirm " + running.runner().node() + "'"
+                                : "it starts elsewhere once that node is fenced"));
             }
         } else {
             findings.add(failed(name, underWay(guest.phase()) + why,

@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.Disarming;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -46,7 +47,8 @@ public record ClusterSettings(
         String why,
         Map<String, String> addresses,
         FencingSettings fencing,
-        MeasuredGap gap)
+        MeasuredGap gap,
+        boolean disarmed)
         implements Message {
 
     public static final Duration COLD_START_WAIT = Duration.ofSeconds(180);
@@ -86,6 +88,15 @@ public record ClusterSettings(
             throw new IllegalArgumentException("nodeKeys is of " + nodeKeys.keySet()
                     + "; it must have a key of every voter, or be empty");
         }
+    }
+
+    /** Of a cluster that is armed. */
+    public ClusterSettings(
+            long version, String clusterId, String heartbeatTopicId, List<String> voters, List<NonVoter> nonVoters, Timing timing,
+            Duration coldStartWait, int suspectRounds, Map<String, String> nodeKeys, String who, String why, Map<String, String> addresses,
+            FencingSettings fencing, MeasuredGap gap) {
+        this(version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
+                fencing, gap, false);
     }
 
     /** Those of a cluster in which no address was changed. */
@@ -188,6 +199,18 @@ public record ClusterSettings(
                 fencing, gap);
     }
 
+    /** The next version, which differs in nothing else. */
+    public ClusterSettings nextDisarmed(boolean next, String by, String reason) {
+        return new ClusterSettings(
+                version + 1, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, by, reason,
+                addresses, fencing, gap, next);
+    }
+
+    /** What the nodes' heartbeats name (rule D1). */
+    public Timing timingOfNodes() {
+        return disarmed ? timing.withLease(Disarming.LEASE) : timing;
+    }
+
     @Override
     public String summary() {
         return "settings v" + version + " by " + who + ": profile " + timing.profile() + ", fenced after "
@@ -197,6 +220,7 @@ public record ClusterSettings(
                 + addresses.entrySet().stream().map(node -> ", " + node.getKey() + " at " + node.getValue()).collect(Collectors.joining())
                 + (gap == null ? "" : ", lease " + DurationText.of(timing.lease()))
                 + (fencing == null ? "" : ", power fencing")
+                + (disarmed ? ", disarmed" : "")
                 + (nodeKeys.isEmpty() ? "" : ", signed")
                 + (why.isBlank() ? "" : " (" + why + ")");
     }

@@ -2,6 +2,7 @@ package dev.holdfast.core.message;
 
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.plan.BalancePolicy;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -316,4 +317,34 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
         return who + " asks " + request.getClass().getSimpleName() + " " + request.target()
                 + (why.isBlank() ? "" : ": " + why);
     }
+
+    /** Planned work on the whole cluster. */
+    public sealed interface PlanRequest extends Request {
+
+        @Override
+        default String target() {
+            return "cluster";
+        }
+    }
+
+    /** Switch protection off, for work on the network. */
+    public record Disarm(Duration duration) implements PlanRequest {}
+
+    /** Switch protection on again. */
+    public record Arm() implements PlanRequest {}
+
+    /** Stop all guests in order, and make last copies. */
+    public record StopCluster(boolean powerOff) implements PlanRequest {}
+
+    /** End a stop of the cluster. */
+    public record StartCluster() implements PlanRequest {}
+
+    /** Drain, update and reboot one host after the other. */
+    public record RebootCluster(String run, boolean comeBack) implements PlanRequest {}
+
+    /** End a rolling reboot. */
+    public record CancelReboot() implements PlanRequest {}
+
+    /** Switch balancing on, or off without a policy. */
+    public record SetBalancing(BalancePolicy policy) implements PlanRequest {}
 }

@@ -1,6 +1,9 @@
 package dev.holdfast.core.readiness;
 
+import dev.holdfast.core.decide.placement.Affinity;
+import dev.holdfast.core.decide.placement.GuestOrdering;
 import dev.holdfast.core.decide.placement.PlacementRules;
+import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
@@ -44,7 +47,8 @@ final class SupposedPlacement {
         this.nodes = state.settings().nodes();
         this.without = without;
         this.checked = NodeChecks.areOn(state);
-        for (GuestState guest : state.guests().values()) {
+        for (String name : GuestOrdering.byPriority(state, state.guests().keySet())) {
+            GuestState guest = state.guests().get(name);
             List<String> places = Stream.concat(
                             Stream.ofNullable(guest.destination()),
                             guest.runners().stream().map(Runner::node))
@@ -63,7 +67,7 @@ final class SupposedPlacement {
         for (Map.Entry<String, String> home : homes.entrySet()) {
             if (without.contains(home.getValue())) {
                 GuestState guest = state.guests().get(home.getKey());
-                String target = place(guest, home.getValue(), false, loads, gaps);
+                String target = place(guest, home.getValue(), false, loads, homes, gaps);
                 home.setValue(target == null ? home.getValue() : target);
             }
         }
@@ -74,11 +78,12 @@ final class SupposedPlacement {
     List<Gap> afterLossOf(String lost) {
         List<Gap> gaps = new ArrayList<>();
         Map<String, Load> after = new HashMap<>(loads);
+        Map<String, String> places = new HashMap<>(homes);
         homes.forEach((name, home) -> {
             if (home.equals(lost)) {
                 GuestState guest = state.guests().get(name);
                 if (!others(guest, lost).isEmpty()) {
-                    place(guest, lost, awaitsFirstReplica(guest, lost), after, gaps);
+                    places.put(name, place(guest, lost, awaitsFirstReplica(guest, lost), after, places, gaps));
                 }
             }
         });
@@ -100,7 +105,13 @@ final class SupposedPlacement {
     }
 
     /** The node that takes it; null if it became a gap. */
-    private String place(GuestState guest, String home, boolean firstReplica, Map<String, Load> taken, List<Gap> gaps) {
+    private String place(
+            GuestState guest,
+            String home,
+            boolean firstReplica,
+            Map<String, Load> taken,
+            Map<String, String> places,
+            List<Gap> gaps) {
         List<String> others = others(guest, home);
         List<String> ranked = new ArrayList<>(others);
         ranked.sort(PlacementRules.order(
@@ -108,6 +119,7 @@ final class SupposedPlacement {
         Map<String, String> refusals = new HashMap<>();
         for (String node : ranked) {
             String refusal = refusal(guest, state.node(node), firstReplica, taken.getOrDefault(node, Load.NONE));
+            refusal = refusal != null ? refusal : refusalByRule(guest, home, node, places);
             if (refusal == null) {
                 add(taken, node, guest);
                 return node;
@@ -117,6 +129,20 @@ final class SupposedPlacement {
         List<String> reasons = others.stream().map(refusals::get).toList();
         gaps.add(new Gap(home, guest.name(), reasons.isEmpty() ? List.of("it is allowed on no other node") : reasons));
         return null;
+    }
+
+    private String refusalByRule(GuestState guest, String home, String node, Map<String, String> places) {
+        return Stream.concat(
+                        Affinity.partners(state, guest, NodeRules::apart).stream()
+                                .filter(other -> node.equals(places.get(other.name())))
+                                .map(other -> Affinity.beside(node, other)),
+                        Affinity.group(state, guest).stream()
+                                .filter(other -> places.get(other.name()) instanceof String there
+                                        && !there.equals(home)
+                                        && !there.equals(node))
+                                .map(other -> Affinity.notWith(node, other)))
+                .findFirst()
+                .orElse(null);
     }
 
     private static void add(Map<String, Load> taken, String node, GuestState guest) {

@@ -4,6 +4,7 @@ import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
+import dev.holdfast.core.plan.Plans;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ public record ClusterState(
         Map<String, GuestState> guests,
         Attention attention,
         AlertClock clock,
-        StorageState storage) {
+        StorageState storage,
+        Plans plans) {
 
     /** How many command ids are remembered against repetition. */
     public static final int ANSWERED_KEPT = 256;
@@ -56,7 +58,7 @@ public record ClusterState(
             long epochs, long decisions, List<String> answered, Map<String, NodeState> nodes,
             Map<String, GuestState> guests) {
         this(settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                Attention.NONE, AlertClock.ZERO, StorageState.NONE);
+                Attention.NONE, AlertClock.ZERO, StorageState.NONE, Plans.NONE);
     }
 
     public boolean isVoter(String node) {
@@ -181,91 +183,112 @@ public record ClusterState(
     public ClusterState with(ClusterSettings otherSettings, Map<String, NodeState> otherNodes) {
         return new ClusterState(
                 otherSettings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, otherNodes,
-                guests, attention, clock, storage);
+                guests, attention, clock, storage, plans);
     }
 
     public ClusterState withNode(NodeState node) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, Sorted.with(nodes,
-                node.name(), node), guests, attention, clock, storage);
+                node.name(), node), guests, attention, clock, storage, plans);
     }
 
     public ClusterState withGuest(GuestState guest) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                table().with(guest), attention, clock, storage);
+                table().with(guest), attention, clock, storage, plans);
     }
 
     public ClusterState withoutGuest(String name) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                table().without(name), attention, clock, storage);
+                table().without(name), attention, clock, storage, plans);
     }
 
     public ClusterState withSettings(ClusterSettings next) {
         return new ClusterState(
                 next, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage);
+                clock, storage, plans);
     }
 
     ClusterState withNextOffset(long next) {
         return new ClusterState(
                 settings, next, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage);
+                clock, storage, plans);
     }
 
     public ClusterState withSuspended(boolean next) {
         return new ClusterState(
                 settings, nextOffset, next, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage);
+                clock, storage, plans);
     }
 
     public ClusterState withFrozen(Frozen next) {
         return new ClusterState(
                 settings, nextOffset, suspended, next, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage);
+                clock, storage, plans);
     }
 
     public ClusterState withColdStart(ColdStart next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, next, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage);
+                clock, storage, plans);
     }
 
     public ClusterState withEpoch(long seen) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, Math.max(epochs, seen), decisions, answered, nodes,
-                guests, attention, clock, storage);
+                guests, attention, clock, storage, plans);
     }
 
     public ClusterState withAnswered(List<String> ids) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, ids, nodes, guests, attention,
-                clock, storage);
+                clock, storage, plans);
     }
 
     public ClusterState withAttention(Attention next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, next,
-                clock, storage);
+                clock, storage, plans);
     }
 
     ClusterState withClock(AlertClock next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, next, storage);
+                attention, next, storage, plans);
     }
 
     public ClusterState withStorage(StorageState next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, clock, next);
+                attention, clock, next, plans);
     }
 
     /** The state after one more decision was numbered. */
     public ClusterState withDecision() {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions + 1, answered, nodes, guests,
-                attention, clock, storage);
+                attention, clock, storage, plans);
+    }
+
+    public ClusterState withPlans(Plans next) {
+        return new ClusterState(
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
+                attention, clock, storage, next);
+    }
+
+    /** Whether the cluster is disarmed or stopped, so that it starts, moves and switches off nothing by itself. */
+    public boolean isHeld() {
+        return plans.stop() != null || settings.disarmed();
+    }
+
+    /** The guests whose order or rules name that one. */
+    public List<String> guestsNaming(String guest) {
+        return table().naming(guest);
+    }
+
+    /** Whether any guest has another priority than 0. */
+    public boolean hasPriorities() {
+        return table().hasPriorities();
     }
 }

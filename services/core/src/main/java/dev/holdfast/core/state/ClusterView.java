@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.plan.Plans;
 import java.util.List;
 import java.util.Map;
 
@@ -20,24 +21,25 @@ import java.util.Map;
  */
 public record ClusterView(
         ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
-        List<String> answered, Attention attention, StorageState storage) {
+        List<String> answered, Attention attention, StorageState storage, Plans plans) {
 
     public ClusterView {
         answered = List.copyOf(answered);
         attention = attention == null ? Attention.NONE : attention;
         storage = storage == null ? StorageState.NONE : storage;
+        plans = plans == null ? Plans.NONE : plans;
     }
 
     public static ClusterView of(ClusterState state) {
         return new ClusterView(
                 state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),
-                state.answered(), state.attention(), state.storage());
+                state.answered(), state.attention(), state.storage(), state.plans());
     }
 
     /** The whole state, put together again from its entities. */
     public ClusterState with(Progress progress, Map<String, NodeState> nodes, Map<String, GuestState> guests) {
         return new ClusterState(
                 settings, progress.nextOffset(), suspended, frozen, coldStart, epochs, progress.decisions(),
-                answered, nodes, guests, attention, progress.clock(), storage);
+                answered, nodes, guests, attention, progress.clock(), storage, plans);
     }
 }

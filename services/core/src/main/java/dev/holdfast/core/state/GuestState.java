@@ -9,6 +9,8 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.GuestPlan;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.Collection;
@@ -46,6 +48,7 @@ import java.util.function.Consumer;
  * @param mirror what was last recorded of its mirror; null for nothing
  * @param migration its last live migration; null for none
  * @param surplus per node the epoch of the live migration that left a volume there with no data of its own
+ * @param plan what order, load and planned work know of it
  */
 public record GuestState(
         String name,
@@ -76,7 +79,8 @@ public record GuestState(
         List<NamedSnapshot> snapshots,
         Mirror mirror,
         Migration migration,
-        Map<String, Long> surplus) {
+        Map<String, Long> surplus,
+        GuestPlan plan) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -96,6 +100,7 @@ public record GuestState(
         snapshots = List.copyOf(snapshots);
         disks = Sorted.map(disks);
         surplus = Sorted.map(surplus);
+        plan = plan == null ? GuestPlan.NONE : plan;
     }
 
     /** One whose disks are not known. */
@@ -107,7 +112,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of());
+                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of(), null);
     }
 
     /** One without backups. */
@@ -221,5 +226,10 @@ public record GuestState(
         GuestEdit edit = edit();
         change.accept(edit);
         return edit.done();
+    }
+
+    /** What it puts on a node: what it used last, or else what it declares. */
+    public Usage demand() {
+        return plan.usage() != null ? plan.usage() : Usage.declared(spec);
     }
 }

@@ -16,14 +16,17 @@ import java.util.Set;
  */
 final class GuestTable extends AbstractMap<String, GuestState> implements SortedTree.Holder<GuestState> {
 
-    private static final GuestTable EMPTY =
-            new GuestTable(SortedTree.empty(), SortedTree.empty(), SortedTree.empty(), QuoteCounts.NONE, 0);
+    private static final GuestTable EMPTY = new GuestTable(
+            SortedTree.empty(), SortedTree.empty(), SortedTree.empty(), QuoteCounts.NONE, 0, 0, SortedTree.empty());
 
     private final SortedTree<GuestState> guests;
     private final SortedTree<Share> shares;
     private final SortedTree<Boolean> unsettled;
     private final QuoteCounts quotes;
     private final int backedUp;
+    private final int prioritized;
+    /** For each name, the guests whose order or rules have it. */
+    private final SortedTree<SortedTree<Boolean>> naming;
 
     /**
      * What one node has of the guests.
@@ -45,7 +48,10 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
             return new Share(
                     guest.mayRunOn(node) ? names.with(guest.name(), true) : names,
                     first,
-                    new NodeLoad(load.guests() + 1, load.machineBytes() + guest.machineBytes()));
+                    new NodeLoad(
+                            load.guests() + 1,
+                            load.machineBytes() + guest.machineBytes(),
+                            load.demand().plus(guest.demand())));
         }
 
         Share without(GuestState guest) {
@@ -53,7 +59,10 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
             return new Share(
                     left,
                     left.isEmpty() ? null : oldest,
-                    new NodeLoad(load.guests() - 1, load.machineBytes() - guest.machineBytes()));
+                    new NodeLoad(
+                            load.guests() - 1,
+                            load.machineBytes() - guest.machineBytes(),
+                            load.demand().minus(guest.demand())));
         }
     }
 
@@ -62,7 +71,11 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
             SortedTree<Share> shares,
             SortedTree<Boolean> unsettled,
             QuoteCounts quotes,
-            int backedUp) {
+            int backedUp,
+            int prioritized,
+            SortedTree<SortedTree<Boolean>> naming) {
+        this.prioritized = prioritized;
+        this.naming = naming;
         this.guests = guests;
         this.shares = shares;
         this.unsettled = unsettled;
@@ -102,7 +115,29 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
                 takeSameRoom(before, after) ? shares : sharesAfter(before, after),
                 open,
                 quotes.after(before, after),
-                backedUp - backupsOf(before) + backupsOf(after));
+                backedUp - backupsOf(before) + backupsOf(after),
+                prioritized - prioritiesOf(before) + prioritiesOf(after),
+                before != null && after != null && before.spec() == after.spec() ? naming : namingAfter(before, after));
+    }
+
+    private SortedTree<SortedTree<Boolean>> namingAfter(GuestState before, GuestState after) {
+        SortedTree<SortedTree<Boolean>> next = naming;
+        for (String named : before == null ? List.<String>of() : before.spec().namedGuests()) {
+            SortedTree<Boolean> left = next.get(named).without(before.name());
+            next = left.isEmpty() ? next.without(named) : next.with(named, left);
+        }
+        for (String named : after == null ? List.<String>of() : after.spec().namedGuests()) {
+            next = next.with(
+                    named,
+                    Objects.requireNonNullElse(next.get(named), SortedTree.<Boolean>empty())
+                            .with(after.name(), true));
+        }
+        return next;
+    }
+
+    List<String> naming(String guest) {
+        SortedTree<Boolean> names = naming.get(guest);
+        return names == null ? List.of() : names.keyList();
     }
 
     private SortedTree<Share> sharesAfter(GuestState before, GuestState after) {
@@ -122,6 +157,7 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
                 && after != null
                 && before.runners().equals(after.runners())
                 && Objects.equals(before.destination(), after.destination())
+                && before.demand().equals(after.demand())
                 && before.machineBytes() == after.machineBytes();
     }
 
@@ -148,6 +184,14 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
 
     private static int backupsOf(GuestState guest) {
         return guest == null || guest.backups() == null ? 0 : 1;
+    }
+
+    private static int prioritiesOf(GuestState guest) {
+        return guest == null || guest.spec().priority() == 0 ? 0 : 1;
+    }
+
+    boolean hasPriorities() {
+        return prioritized > 0;
     }
 
     private Share share(String node) {

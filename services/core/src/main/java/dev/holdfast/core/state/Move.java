@@ -10,13 +10,15 @@ import java.util.stream.Stream;
  * @param to the node asked for; null lets placement choose
  * @param cold whether a machine shuts down and boots instead of migrating live
  * @param bytesPerSecond limit for a machine's memory; 0 for that of its node
+ * @param cause why the cluster switches it over by itself; null if it does not
+ * @param onlyLive whether it stays if it cannot migrate live
  */
-public record Move(Purpose purpose, String to, boolean cold, long bytesPerSecond) {
+public record Move(Purpose purpose, String to, boolean cold, long bytesPerSecond, String cause, boolean onlyLive) {
 
     private static final String BECAUSE = " because ";
 
     public Move(Purpose purpose, String to) {
-        this(purpose, to, false, 0);
+        this(purpose, to, false, 0, null, false);
     }
 
     /** Why. */

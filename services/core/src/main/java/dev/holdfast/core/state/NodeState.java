@@ -12,6 +12,7 @@ import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.roles.RoleState;
 import java.time.Duration;
 import java.util.List;
@@ -148,6 +149,11 @@ public record NodeState(
                 || fencing != null && fencing.test() != null;
     }
 
+    /** Whether its guests may run on however long it is silent. */
+    public boolean isDisarmed() {
+        return Disarming.isEndless(silence);
+    }
+
     public boolean isLive() {
         return liveness == Liveness.LIVE;
     }
@@ -270,7 +276,8 @@ public record NodeState(
         return edit(edit -> {
             edit.beaten(beat, offset);
             edit.firstSeq = lastSeq >= 0 && beat.seq() == lastSeq + 1 ? firstSeq : beat.seq();
-            edit.silence = longer(silence, beat.leaseAndWd());
+            // Rule D3: with this beat the node has given up the rest of a longer lease.
+            edit.silence = isDisarmed() ? beat.leaseAndWd() : longer(silence, beat.leaseAndWd());
         });
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Disarming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +31,8 @@ public final class Observation {
      */
     public static ClusterState logInterrupted(ClusterState state, long offset) {
         Duration inForce = state.settings() == null ? Duration.ZERO : state.settings().timing().leaseAndWd();
+        // Rule D2: a lost heartbeat may have named the lease of a disarmed node.
+        inForce = state.plans().disarming() == null ? inForce : inForce.plus(Disarming.LEASE);
         ClusterState next = state;
         for (NodeState node : state.nodes().values()) {
             Duration added = WatchdogDevice.isNamedBy(node.guardKind()) ? WatchdogDevice.ADDS_AT_MOST : Duration.ZERO;

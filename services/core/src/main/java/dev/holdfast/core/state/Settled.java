@@ -29,6 +29,8 @@ final class Settled {
         return guest.isWanted()
                 && guest.move() == null
                 && !guest.spec().nodes().failback()
+                && guest.spec().requires().isEmpty()
+                && !guest.spec().stopOnBattery()
                 && guest.mayRunOn(runner.node());
     }
 

@@ -7,6 +7,7 @@ import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
@@ -38,6 +39,7 @@ record Impossible(String field, String found, String reason) {
             case Heartbeat beat -> inBeat(beat);
             case Lapsed lapsed -> clock("at", lapsed.at());
             case ReadinessReport report -> clock("at", report.at()).or(() -> memory(report.memoryBytes()));
+            case HostReport report -> kept("facts.mayRun", report.facts().mayRun().toString());
             case GuestReport report -> clock("at", report.at());
             case ReplicaReport.SnapshotTaken taken -> clock("snapshot.takenAt", taken.snapshot().takenAt());
             case ReplicaReport.Replicated replicated -> clock("snapshot.takenAt", replicated.snapshot().takenAt());
@@ -61,6 +63,7 @@ record Impossible(String field, String found, String reason) {
             case OperatorCommand command -> command.request().target();
             case GuestReport report -> report.guest();
             case ReadinessReport report -> report.node();
+            case HostReport report -> report.node();
             case FenceReport report -> report.node();
             case FenceCheck check -> check.node();
             case PowerOnReport report -> report.node();

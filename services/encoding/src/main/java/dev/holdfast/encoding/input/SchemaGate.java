@@ -6,6 +6,7 @@ import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReadinessReport;
@@ -66,11 +67,12 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.RequestAction
                         || command.request() instanceof OperatorCommand.Switchover move
                                 && (move.cold() || move.bytesPerSecond() != 0)
+                        || command.request() instanceof OperatorCommand.PlanRequest
                         || command.request() instanceof OperatorCommand.TestWatchdog
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
-            case FenceCheck _ -> true;
+            case FenceCheck _, HostReport _ -> true;
             case ReplicaReport.DeletionReport _,
                     ReplicaReport.DiskSizes _,
                     ReplicaReport.MirrorReport _,

@@ -22,7 +22,7 @@ public enum Role {
             OperatorCommand.ShutdownNode.class, OperatorCommand.BeginMaintenance.class, OperatorCommand.EndMaintenance.class,
             OperatorCommand.ClaimTrouble.class, OperatorCommand.ReleaseTrouble.class, OperatorCommand.TestAlert.class,
             OperatorCommand.SilenceAlerts.class, OperatorCommand.RequestBackup.class, OperatorCommand.RequestProof.class,
-            OperatorCommand.TakeSnapshot.class, OperatorCommand.RequestAction.class);
+            OperatorCommand.TakeSnapshot.class, OperatorCommand.RequestAction.class, OperatorCommand.Arm.class);
 
     /** The least role that may ask for this. */
     public static Role neededFor(OperatorCommand.Request request) {

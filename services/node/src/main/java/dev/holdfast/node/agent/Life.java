@@ -201,7 +201,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     }
 
     private Timing timing(ClusterSettings cluster) {
-        return device.map(present -> present.timingFor(cluster.timing())).orElse(cluster.timing());
+        return device.map(present -> present.timingFor(cluster.timingOfNodes())).orElse(cluster.timingOfNodes());
     }
 
     private TopicWriter<NodeMessage> beatWriter() {

@@ -12,6 +12,8 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.fencing.FenceService;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
@@ -26,6 +28,7 @@ import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.node.host.HostService;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.recovery.RecoveryService;
@@ -92,7 +95,9 @@ record Guests(
         ReadinessWatch watch = ReadinessWatch.begin(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
-        return new Running(service, watch, alerts, fencing, reports);
+        HostService host = new HostService(node, folder, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE), guard,
+                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
+        return new Running(service, watch, host, alerts, fencing, reports);
     }
 
     private RecordEncoder encoder() {
@@ -128,7 +133,8 @@ record Guests(
     }
 
     private record Running(
-            RecoveryService service, ReadinessWatch watch, AlertOrders alerts, FenceService fencing, Producer<byte[], byte[]> reports)
+            RecoveryService service, ReadinessWatch watch, HostService host, AlertOrders alerts, FenceService fencing,
+            Producer<byte[], byte[]> reports)
             implements Follower.Work {
 
         @Override
@@ -146,6 +152,7 @@ record Guests(
         public void close() {
             // Before the producer that it writes with.
             watch.close();
+            host.close();
             fencing.end();
             alerts.end();
             service.close();

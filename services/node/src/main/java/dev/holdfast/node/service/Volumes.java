@@ -100,7 +100,8 @@ public final class Volumes implements Follower.Service {
         Admission admission = new Admission(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L));
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
-                new Peers(() -> log.nodes().values(), routes::to, routes.connectLimit(), bandwidth.bytesPerSecond()),
+                new Peers(() -> log.nodes().values(), () -> log.guests().values(), routes::to,
+                        routes.connectLimit(), bandwidth.bytesPerSecond()),
                 this::others, writer,
                 WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE)::now,
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),

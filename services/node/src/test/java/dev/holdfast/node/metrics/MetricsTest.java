@@ -121,7 +121,7 @@ class MetricsTest {
     }
 
     private static ClusterView view(boolean suspended) {
-        return new ClusterView(null, suspended, null, null, 0, List.of(), Attention.NONE, StorageState.NONE);
+        return new ClusterView(null, suspended, null, null, 0, List.of(), Attention.NONE, StorageState.NONE, null);
     }
 
     @Test

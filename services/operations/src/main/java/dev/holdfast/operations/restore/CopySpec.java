@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
@@ -68,6 +69,14 @@ final class CopySpec {
                     .set(GuestSpec::network, address == null ? null : original.network())
                     .set(GuestSpec::machine, machine(sharesAddress))
                     .set(GuestSpec::backup, null)
+                    // These bind other guests too, and a copy must not move them.
+                    .set(
+                            GuestSpec::nodes,
+                            original.nodes()
+                                    .with(NodeRules::together, List.of())
+                                    .with(NodeRules::apart, List.of())
+                                    .with(NodeRules::preferTogether, List.of())
+                                    .with(NodeRules::preferApart, List.of()))
                     .set(GuestSpec::storedAs, null)
                     .build();
         } catch (InvalidGuestSpec invalid) {

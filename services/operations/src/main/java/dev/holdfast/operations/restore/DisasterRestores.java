@@ -73,7 +73,16 @@ public final class DisasterRestores {
             });
         }
         confirm(plans, check);
-        for (DisasterRestore.Plan plan : plans) {
+        while (!plans.isEmpty()) {
+            // In their start order: each has to run before the next is restored.
+            DisasterRestore.Plan plan = plans.stream()
+                    .filter(each -> plans.stream()
+                            .noneMatch(other -> each.spec()
+                                    .predecessors()
+                                    .contains(other.spec().name())))
+                    .findFirst()
+                    .orElse(plans.getFirst());
+            plans.remove(plan);
             attempt(plan.spec().name(), () -> carryOut(plan, check));
         }
         return failed;

@@ -111,6 +111,8 @@ public record MigrationMonitor(MonitorDialog qemu) {
     }
 
     private String human(String line) throws IOException {
-        return qemu.ask("human-monitor-command", "{\"command-line\":" + MonitorDialog.quoted(line) + "}").text("return").orElse("");
+        return qemu.ask("human-monitor-command", "{\"command-line\":" + MonitorDialog.quoted(line) + "}")
+                .text("return")
+                .orElse("");
     }
 }

@@ -161,7 +161,8 @@ final class Arrival implements Runnable {
 
     /** Resumes a machine that was handed over to an earlier process, unless that has done it. */
     static void finishFor(LocalMachine machine) throws IOException {
-        if (Files.exists(machine.sockets().arrived()) && Files.size(machine.sockets().arrived()) == 0) {
+        if (Files.exists(machine.sockets().arrived())
+                && Files.size(machine.sockets().arrived()) == 0) {
             try (MonitorDialog qemu = machine.monitor()) {
                 resume(machine, new MigrationMonitor(qemu), machine.address().get());
             }

@@ -179,9 +179,16 @@ final class Departure {
     private Snapshot replicate(String to) throws IOException, ExecutionException, InterruptedException {
         Snapshot last = await(snapshots.take(to, true));
         int failures = snapshots.failures(to);
-        BooleanSupplier isThere = () -> snapshots.arrived(to).filter(last::equals).isPresent()
-                && node.known().apply(guest.name()).filter(now -> now.isMirroredOn(to)).isPresent();
-        await(() -> isThere.getAsBoolean() || snapshots.failures(to) > failures + 2 || snapshots.isDropped(to, last) || mirror.linkTo(to).isEmpty());
+        BooleanSupplier isThere =
+                () -> snapshots.arrived(to).filter(last::equals).isPresent()
+                        && node.known()
+                                .apply(guest.name())
+                                .filter(now -> now.isMirroredOn(to))
+                                .isPresent();
+        await(() -> isThere.getAsBoolean()
+                || snapshots.failures(to) > failures + 2
+                || snapshots.isDropped(to, last)
+                || mirror.linkTo(to).isEmpty());
         if (!isThere.getAsBoolean()) {
             throw new IOException("its disks do not reach " + to + "; see 'replicas'");
         }

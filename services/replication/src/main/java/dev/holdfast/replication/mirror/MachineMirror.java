@@ -30,6 +30,8 @@ final class MachineMirror {
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final Duration QUICK_LOOK = Duration.ofMillis(10);
     private static final Duration AGAIN = Duration.ofSeconds(10);
+    /** A machine that has just migrated here serves its waiting clients before its first snapshot. */
+    private static final Duration AFTER_ARRIVAL = Duration.ofSeconds(1);
     /** A snapshot comes early after so much, so that a failover has little to replay. */
     private static final long LONG_LOG = 256L << 20;
 
@@ -133,6 +135,9 @@ final class MachineMirror {
 
     /** False until QEMU listens, and for ever if an earlier release started it. */
     private boolean begin() {
+        if (!isTakingOver && saidAt != null && node.clock().get().minus(saidAt).compareTo(AFTER_ARRIVAL) < 0) {
+            return false;
+        }
         snapshots.resume();
         if (!Files.exists(machine.sockets().mirror())
                 || !node.carries().test(report(new MirrorDuty(0, false).ended(null, Duration.ZERO)))) {
@@ -182,7 +187,7 @@ final class MachineMirror {
         } else if (disks.haveChanged() || disks.haveToGrow(guest.spec())) {
             end("its disks change");
         } else if (targets.shouldLeave(guest, said.node())) {
-            end(isWanted(guest) ? "it leaves that node" : null);
+            end(isWanted(guest) ? targets.whyLeaves() : null);
         } else if (base.isPresent() && said.stage() == Mirror.Stage.SYNCING) {
             say(duty.inSync(base.get()));
         } else if (snapshot == null
@@ -201,7 +206,9 @@ final class MachineMirror {
             return Optional.of(String.valueOf(guest.mirror().reason()));
         }
         boolean hasNoBase = snapshots.failures(said.node()) >= MOST_FAILED_TRANSFERS
-                || snapshot != null && snapshot.isDone() && (snapshot.isCompletedExceptionally() || snapshots.isDropped(said.node(), snapshot.join()));
+                || snapshot != null
+                        && snapshot.isDone()
+                        && (snapshot.isCompletedExceptionally() || snapshots.isDropped(said.node(), snapshot.join()));
         return Optional.of("no snapshot gets there; see 'replicas'")
                 .filter(_ -> hasNoBase && said.stage() == Mirror.Stage.SYNCING);
     }

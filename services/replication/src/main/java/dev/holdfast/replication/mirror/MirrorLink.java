@@ -115,7 +115,9 @@ public final class MirrorLink {
 
     private boolean sendFirmware() {
         try {
-            return firmware != null && failure.get() == null && firmware.sendChanges(change -> transmit(change, () -> {}));
+            return firmware != null
+                    && failure.get() == null
+                    && firmware.sendChanges(change -> transmit(change, () -> {}));
         } catch (IOException unreadable) {
             fail(Failure.describe(unreadable));
             return false;
@@ -145,7 +147,7 @@ public final class MirrorLink {
         while (failure.get() == null) {
             synchronized (this) {
                 transmit(own.set(sendFirmware() ? Change.Kind.FLUSH : Change.Kind.PING, 0), () -> {});
-push();
+                push();
             }
             LockSupport.parkNanos(PING_EVERY.toNanos());
         }

@@ -5,6 +5,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ final class MirrorTargets {
     }
 
     List<NodeState> possible(GuestState guest) {
-        return MirrorChoice.ranked(guest, owner, node.peers().nodes().get());
+        return MirrorChoice.ranked(guest, owner, node.peers().nodes().get(), guests());
     }
 
     /** Not before it has a replica of this run: the write log would grow all through a first copy. */
@@ -47,9 +48,9 @@ final class MirrorTargets {
         return possible(guest).stream()
                 .filter(each -> each.name().equals(present))
                 .findFirst()
-                .map(there -> !MirrorChoice.couldStart(guest, there)
+                .map(there -> !MirrorChoice.couldStart(guest, there, guests())
                         && next(guest)
-                                .filter(other -> MirrorChoice.couldStart(guest, other))
+                                .filter(other -> MirrorChoice.couldStart(guest, other, guests()))
                                 .isPresent())
                 .orElse(true);
     }
@@ -64,6 +65,17 @@ final class MirrorTargets {
         Duration length =
                 again ? Collections.min(List.of(last.length().multipliedBy(2), LONGEST_REST)) : Duration.ofSeconds(2);
         rests.put(name, new Rest(incarnation, length, now.plus(length)));
+    }
+
+    /** Why a mirror that is wanted has to leave its node. */
+    String whyLeaves() {
+        return node.peers().nodes().get().stream().anyMatch(NodeState::isDisarmed)
+                ? "the cluster is disarmed"
+                : "it leaves that node";
+    }
+
+    private Collection<GuestState> guests() {
+        return node.peers().guests().get();
     }
 
     private boolean rests(NodeState target) {

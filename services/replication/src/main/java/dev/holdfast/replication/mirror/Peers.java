@@ -2,6 +2,7 @@ package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Tunnel;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  */
 public record Peers(
         Supplier<Collection<NodeState>> nodes,
+        Supplier<Collection<GuestState>> guests,
         Function<String, Route> routes,
         Duration connectLimit,
         long bytesPerSecond) {

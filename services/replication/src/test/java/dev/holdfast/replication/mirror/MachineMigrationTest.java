@@ -48,13 +48,15 @@ class MachineMigrationTest {
     @Test
     void aMachineThatWritesTooFastIsSlowedAndNoWriteIsMissed() throws Exception {
         Assumptions.assumeTrue(QemuProgram.find().isPresent(), "infra/ci/prepare installs QEMU");
-        try (MonitorDialog source = start("a", false); MonitorDialog target = start("b", true)) {
+        try (MonitorDialog source = start("a", false);
+                MonitorDialog target = start("b", true)) {
             while (ByteBuffer.wrap(memory(source)).getShort(0x8f002) == 0) {
                 Thread.sleep(50);
             }
             MigrationMonitor migration = new MigrationMonitor(source);
             migration.begin(MachineSockets.of(folder, "b").memory(), 2 << 20);
-            while (migration.status().equals("running") && migration.progress().number("cpu-throttle-percentage").isEmpty()) {
+            while (migration.status().equals("running")
+                    && migration.progress().number("cpu-throttle-percentage").isEmpty()) {
                 Thread.sleep(50);
             }
             assertThat(migration.status()).as("it is slowed, and stays").isEqualTo("running");
@@ -62,7 +64,9 @@ class MachineMigrationTest {
 
             assertThat(migration.awaitEnd()).isEqualTo("postmigrate");
             assertThat(new MigrationMonitor(target).awaitEnd()).isEqualTo("paused");
-            assertThat(Arrays.mismatch(memory(source), memory(target))).as("first byte that differs").isEqualTo(-1);
+            assertThat(Arrays.mismatch(memory(source), memory(target)))
+                    .as("first byte that differs")
+                    .isEqualTo(-1);
         }
     }
 
@@ -74,22 +78,35 @@ class MachineMigrationTest {
 
     private MonitorDialog start(String node, boolean isTarget) throws IOException, InterruptedException {
         Path live = Files.createDirectory(folder.resolve("live-" + node));
-        Files.write(live.resolve("system.raw"),
-                ByteBuffer.allocate(1 << 20).put(HexFormat.of().parseHex(BOOT_CODE)).putShort(510, (short) 0x55aa).array());
+        Files.write(
+                live.resolve("system.raw"),
+                ByteBuffer.allocate(1 << 20)
+                        .put(HexFormat.of().parseHex(BOOT_CODE))
+                        .putShort(510, (short) 0x55aa)
+                        .array());
         GuestSpec spec = GuestSpec.builder()
                 .set(GuestSpec::name, "busy")
                 .set(GuestSpec::port, 80)
                 .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
-                .set(GuestSpec::machine, MachineSpec.builder()
-                        .set(MachineSpec::memoryBytes, 128L << 20)
-                        .set(MachineSpec::cpu, "qemu64").set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
-                        .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
-                        .build())
+                .set(
+                        GuestSpec::machine,
+                        MachineSpec.builder()
+                                .set(MachineSpec::memoryBytes, 128L << 20)
+                                .set(MachineSpec::cpu, "qemu64")
+                                .set(MachineSpec::accelerator, MachineSpec.Accelerator.EMULATED)
+                                .set(
+                                        MachineSpec::disks,
+                                        List.of(MachineDisk.builder()
+                                                .set(MachineDisk::file, "system.raw")
+                                                .build()))
+                                .build())
                 .build();
         MachineSockets sockets = MachineSockets.of(folder, node);
-        List<String> command = MachineProgram.of(spec, live, "127.0.0.1", sockets, node).command();
+        List<String> command =
+                MachineProgram.of(spec, live, "127.0.0.1", sockets, node).command();
         started.add(new ProcessBuilder(isTarget ? MachineProgram.awaitingMemory(command, sockets) : command)
-.redirectError(ProcessBuilder.Redirect.INHERIT).start());
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start());
         while (started.getLast().isAlive() && Files.notExists(isTarget ? sockets.memory() : sockets.screen())) {
             Thread.sleep(10);
         }

@@ -226,6 +226,7 @@ class MachineRelayTest {
     private Tunnel connect(long generation) throws IOException {
         return new Peers(
                         List::of,
+                        List::of,
                         _ -> new TcpRoute(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port())),
                         PATIENCE,
                         0)

@@ -11,25 +11,33 @@ import java.util.Set;
 /** Makes a mirror the live volume: a {@link Promotion}, and the replay of its write log (rule M6). Can be run again at any time. */
 public record MirrorPromotion(MirrorStore store, VolumeGate gate) {
 
-    private static final Set<VolumeRefusal.Reason> HOPELESS = Set.of(VolumeRefusal.Reason.NO_REPLICA, VolumeRefusal.Reason.TOO_OLD);
+    private static final Set<VolumeRefusal.Reason> HOPELESS =
+            Set.of(VolumeRefusal.Reason.NO_REPLICA, VolumeRefusal.Reason.TOO_OLD);
 
     /** A refusal begins with {@link Mirror#UNUSABLE} if another try would end alike. */
     public Promotion.Outcome run(Promotion.Command command, Mirror mirror) {
         try {
             Promotion.Outcome outcome = promote(command, mirror);
-            return outcome instanceof Promotion.Outcome.Refused(VolumeRefusal refusal) && HOPELESS.contains(refusal.reason())
+            return outcome instanceof Promotion.Outcome.Refused(VolumeRefusal refusal)
+                            && HOPELESS.contains(refusal.reason())
                     ? refused(refusal.reason(), Mirror.UNUSABLE + refusal.detail())
                     : outcome;
         } catch (IOException failed) {
-            return refused(VolumeRefusal.Reason.IO, (failed instanceof Change.Damaged ? Mirror.UNUSABLE : "") + Failure.describe(failed));
+            return refused(
+                    VolumeRefusal.Reason.IO,
+                    (failed instanceof Change.Damaged ? Mirror.UNUSABLE : "") + Failure.describe(failed));
         }
     }
 
     private Promotion.Outcome promote(Promotion.Command command, Mirror mirror) throws IOException {
         // Otherwise the order is read again, and a machine may have written to the volume.
-        boolean isFirst = store.driver().origin(store.volume()).filter(made -> made.epoch() >= command.epoch()).isEmpty();
+        boolean isFirst = store.driver()
+                .origin(store.volume())
+                .filter(made -> made.epoch() >= command.epoch())
+                .isEmpty();
         if (isFirst && store.lastMigration() >= mirror.epoch() && store.lastMigration() < command.epoch()) {
-            new Discard(store, gate).run(new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.PROMOTE, command.incarnation()));
+            new Discard(store, gate)
+                    .run(new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.PROMOTE, command.incarnation()));
         }
         Promotion.Outcome outcome = new Promotion(store.driver(), gate).run(command);
         if (outcome instanceof Promotion.Outcome.Promoted promoted) {

@@ -73,13 +73,19 @@ class MirrorPromotionTest {
     @Test
     void withoutItsLogOrItsReplicaAMirrorIsUnusableAndLeavesNoVolume() throws IOException {
         assertThat(promote(6, replica)).asString().contains(Mirror.UNUSABLE);
-        assertThat(promote(5, new Snapshot("later", 1, 2, Duration.ZERO, "a", Store.LIFE))).asString().contains(Mirror.UNUSABLE);
+        assertThat(promote(5, new Snapshot("later", 1, 2, Duration.ZERO, "a", Store.LIFE)))
+                .asString()
+                .contains(Mirror.UNUSABLE);
         assertThat(node.driver.hasLive(Store.GUEST)).isFalse();
     }
 
     private Promotion.Outcome promote(long generation, Snapshot base) {
-        return new MirrorPromotion(store, new VolumeGate(Store.LIFE, node.floors, (_, _) -> true, _ -> Optional.ofNullable(user), Steps.NONE))
-                .run(new Promotion.Command(Store.GUEST, 3, Store.LIFE, Optional.of(base)),
+        return new MirrorPromotion(
+                        store,
+                        new VolumeGate(
+                                Store.LIFE, node.floors, (_, _) -> true, _ -> Optional.ofNullable(user), Steps.NONE))
+                .run(
+                        new Promotion.Command(Store.GUEST, 3, Store.LIFE, Optional.of(base)),
                         new Mirror(1, generation, Mirror.Stage.IN_SYNC, "b", base, null, 9));
     }
 }

@@ -73,12 +73,17 @@ public final class DecideCommand extends Verb {
             description = "Warm passes after the first. Default: ${DEFAULT-VALUE}")
     private int runs;
 
+    @Option(
+            names = "--rules",
+            description = "Give all guests a load, and every third an order, a priority and a strict rule.")
+    private boolean rules;
+
     /** One checked failover. */
     private record Pass(int placed, int decisions, Turns.Cost deciding, Turns.Cost all) {}
 
     @Override
     public Integer call() {
-        Layout layout = new Layout(nodes, guests, lost == null ? Math.max(1, nodes / 10) : lost, copies);
+        Layout layout = new Layout(nodes, guests, lost == null ? Math.max(1, nodes / 10) : lost, copies, rules);
         if (runs < 1 || runs > MOST_RUNS) {
             throw Failure.badInput("--runs " + runs + ": must be 1 to " + MOST_RUNS);
         }

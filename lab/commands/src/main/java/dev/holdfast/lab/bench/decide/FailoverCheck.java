@@ -1,5 +1,6 @@
 package dev.holdfast.lab.bench.decide;
 
+import dev.holdfast.core.decide.placement.Affinity;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.state.ClusterState;
@@ -10,6 +11,9 @@ import dev.holdfast.view.Failure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A time counts only if the work was done. */
 final class FailoverCheck {
@@ -37,12 +41,15 @@ final class FailoverCheck {
         for (int number = 0; number < layout.guests(); number++) {
             GuestState guest = state.guests().get(Layout.guestName(number));
             String to = promoted.get(guest.name());
+            requireRules(state, guest);
             if (layout.isLost(layout.home(number))) {
                 boolean fits = to != null
                         && state.node(to).isLive()
                         && guest.replicas().containsKey(to);
                 require(
-                        fits && to.equals(guest.destination()),
+                        fits && to.equals(guest.destination())
+                                || guest.waiting() != null
+                                        && guest.waiting().refused().toString().contains("(rule "),
                         guest.name(),
                         "has no promotion on a live node with a replica");
             } else {
@@ -53,6 +60,18 @@ final class FailoverCheck {
             }
         }
         return promoted.size();
+    }
+
+    private static void requireRules(ClusterState state, GuestState guest) {
+        String node = Affinity.place(guest);
+        Function<List<String>, Stream<String>> places = names ->
+                names.stream().map(state.guests()::get).map(Affinity::place).filter(Objects::nonNull);
+        require(
+                node == null
+                        || places.apply(guest.spec().nodes().apart()).noneMatch(node::equals)
+                                && places.apply(guest.spec().nodes().together()).allMatch(node::equals),
+                guest.name(),
+                "breaks a rule");
     }
 
     private static void require(boolean holds, String subject, String fault) {

@@ -10,8 +10,9 @@ import java.util.List;
  * The size of the cluster, which nodes hold each guest, and which nodes are lost. Nodes and guests are numbered from 0.
  *
  * @param copies nodes that hold a guest's volume, with the one that runs it
+ * @param rules whether every third guest has an order, a priority and a strict rule, and all have a load
  */
-record Layout(int nodes, int guests, int lost, int copies) {
+record Layout(int nodes, int guests, int lost, int copies, boolean rules) {
 
     static final int MOST_GUESTS = 1_000_000;
 
@@ -20,6 +21,10 @@ record Layout(int nodes, int guests, int lost, int copies) {
         require("--guests", guests, 1, MOST_GUESTS, "");
         require("--lost", lost, 1, nodes - Majority.of(votersOf(nodes)), ", so that a majority of the voters is left");
         require("--copies", copies, 2, nodes, ", the number of nodes");
+    }
+
+    Layout(int nodes, int guests, int lost, int copies) {
+        this(nodes, guests, lost, copies, false);
     }
 
     private static void require(String option, int value, int least, int most, String why) {

@@ -6,18 +6,24 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.HostFacts;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.Sorted;
@@ -141,14 +147,58 @@ final class ScriptedCluster {
                 "");
     }
 
+    private void report(String node) {
+        Usage size = new Usage(256_000, 1L << 40);
+        decide(input(
+                TopicCatalogue.GUEST_REPORTS,
+                node,
+                new ReadinessReport(node, FIRST, now, size.memoryBytes(), Map.of())));
+        decide(input(
+                TopicCatalogue.GUEST_REPORTS,
+                node,
+                new HostReport(
+                        node,
+                        FIRST,
+                        new HostFacts(size, false, false, List.of(), UpsStatus.NONE, null),
+                        null,
+                        Map.of(),
+                        0,
+                        null)));
+    }
+
+    /** Together with an earlier guest of its node, or apart from one of the node before. */
+    private GuestSpec withRules(int guest, GuestSpec plain) {
+        GuestSpec spec = plain.with(GuestSpec::limits, new ResourceLimits(1L << 30, 500 + guest % 7 * 100));
+        if (guest % 3 != 2) {
+            return spec;
+        }
+        List<String> before = List.of(Layout.guestName(guest - 1));
+        return spec.with(GuestSpec::after, before)
+                .with(GuestSpec::priority, guest % 5)
+                .with(
+                        GuestSpec::nodes,
+                        guest / layout.nodes() % 2 == 1
+                                ? spec.nodes()
+                                        .with(NodeRules::together, List.of(Layout.guestName(guest - layout.nodes())))
+                                : spec.nodes().with(NodeRules::apart, before));
+    }
+
     private void start(int guest) {
+        if (guest == 0 && layout.rules()) {
+            names.forEach(this::report);
+        }
         String name = Layout.guestName(guest);
         List<String> holders = layout.holders(guest).stream().map(names::get).toList();
         String home = holders.getFirst();
         decide(input(
                 TopicCatalogue.GUEST_SPECS,
                 name,
-                new GuestSpecChange(name, "bench", "", Instant.EPOCH, spec(name, holders))));
+                new GuestSpecChange(
+                        name,
+                        "bench",
+                        "",
+                        Instant.EPOCH,
+                        layout.rules() ? withRules(guest, spec(name, holders)) : spec(name, holders))));
         if (!(state.guests().get(name).phase() instanceof GuestPhase.Starting starting)
                 || !starting.runner().node().equals(home)) {
             throw Failure.failed("cannot measure: " + name + " was not started on " + home);

@@ -82,7 +82,11 @@ public final class MirrorCommand extends Verb {
             description = "Of the soak. Default: ${DEFAULT-VALUE}")
     private Duration length;
 
-    @Option(names = "--profile", paramLabel = "PROFILE", defaultValue = "default", description = "Timing profile: fast, default or careful. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--profile",
+            paramLabel = "PROFILE",
+            defaultValue = "default",
+            description = "Timing profile: fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
     @Option(names = "--secure", description = "Turn on access control, so that the writes travel over TLS.")
@@ -104,8 +108,8 @@ public final class MirrorCommand extends Verb {
             throw Failure.badInput("--profile '" + profile + "': must be fast, default or careful");
         }
         if (parts.contains(Part.MIGRATIONS) && !MigrationPauses.hasBridge()) {
-            throw Failure.badInput(
-                    "--only migrations needs a bridge. Run as root: infra/ci/vm-image --postgres; " + "infra/ci/bridge ./holdfast bench mirror ...");
+            throw Failure.badInput("--only migrations needs a bridge. Run as root: infra/ci/vm-image --postgres; "
+                    + "infra/ci/bridge ./holdfast bench mirror ...");
         }
         Narrator narrator = new Narrator(screen());
         DemoSettings settings = new DemoSettings(

@@ -79,9 +79,14 @@ record MirroredMachine(DemoCluster cluster) {
     void replicate() {
         Snapshot before = guest().replication().taken();
         ask(OperatorCommand.RequestReplication::new);
-        await("replicas", guest -> guest.replicas().values().stream()
-                .filter(copy -> copy.epoch() == guest.lastWriter().epoch() && (before == null || copy.sequence() > before.sequence()))
-                .count() == 2);
+        await(
+                "replicas",
+                guest -> guest.replicas().values().stream()
+                                .filter(copy ->
+                                        copy.epoch() == guest.lastWriter().epoch()
+                                                && (before == null || copy.sequence() > before.sequence()))
+                                .count()
+                        == 2);
     }
 
     void migrate() {

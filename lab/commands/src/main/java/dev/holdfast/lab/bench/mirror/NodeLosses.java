@@ -51,7 +51,8 @@ record NodeLosses(MirroredMachine machine, Consumer<Fields> results) {
         machine.mirror();
         try (Committer client = machine.load()) {
             boolean silently = run % 2 == 1;
-            results.accept(machine.judged(failOver(silently ? "the owner falls silent" : "the owner is killed", silently, client), client));
+            results.accept(machine.judged(
+                    failOver(silently ? "the owner falls silent" : "the owner is killed", silently, client), client));
         }
     }
 
@@ -65,7 +66,10 @@ record NodeLosses(MirroredMachine machine, Consumer<Fields> results) {
         long started = (System.nanoTime() - begun) / 1_000_000;
         restore();
         client.awaitCommit();
-        return Fields.of("what", what).and("commits", commits).and("startedMs", started).and("silentMs", client.longestSilence());
+        return Fields.of("what", what)
+                .and("commits", commits)
+                .and("startedMs", started)
+                .and("silentMs", client.longestSilence());
     }
 
     /** The owner follows within 5 s, and stays off until the machine runs without it, or says that it waits. */

@@ -2,6 +2,7 @@ package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
@@ -9,6 +10,7 @@ import dev.holdfast.simulator.world.Chance;
 import dev.holdfast.simulator.world.Life;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** One generation of a mirror between two lives. It carries one message at a time, and is silent for ever once one is lost. */
 final class MirrorConnection {
@@ -41,11 +43,18 @@ final class MirrorConnection {
         send(
                 () -> {
                     log.append(write);
-                    if (volume().twinOf == run.epoch() && write.follows(volume().live)) {
+                    if (volume().twinOf == run.epoch() && isMigrating() && write.follows(volume().live)) {
                         volume().live = write;
                     }
                 },
                 confirmed);
+    }
+
+    /** A node stops feeding the volume of a live migration when it reads that this has ended. */
+    private boolean isMigrating() {
+        return Optional.ofNullable(source.world.committed().guests().get(run.guest()))
+                .flatMap(GuestState::openMigration)
+                .isPresent();
     }
 
     void cut(long sequence, Content before) {
@@ -69,8 +78,12 @@ final class MirrorConnection {
         boolean stalls = source.world.chance.oneIn(STALLS_ONCE_IN);
         target.in(source.world.chance.millis(1, stalls ? 40_000 : 4), () -> {
             ReplicaFloor asked = new ReplicaFloor(run.epoch(), ReplicaFloor.Purpose.RECEIVE, target.incarnation());
-            if (isOpen() && target.machine.diskHangs() <= 0 && (target.replication.admitted(run.guest(), asked) || source.world.parts.slips(Parts.Slip.MIRROR_OUTLIVES_FLOOR))) {
-source.world.invariants.volume(new VolumeChange.Receiving(run.guest(), target.machine.name, run.epoch()));
+            if (isOpen()
+                    && target.machine.diskHangs() <= 0
+                    && (target.replication.admitted(run.guest(), asked)
+                            || source.world.parts.slips(Parts.Slip.MIRROR_OUTLIVES_FLOOR))) {
+                source.world.invariants.volume(
+                        new VolumeChange.Receiving(run.guest(), target.machine.name, run.epoch()));
                 message.there().run();
                 source.in(source.world.chance.millis(1, 4), () -> confirm(message));
             }

@@ -74,7 +74,10 @@ final class MirroredRun {
 
     private void keep() {
         List<NodeState> possible = MirrorChoice.ranked(
-                known, life.machine.name, world.committed().nodes().values());
+                known,
+                life.machine.name,
+                world.committed().nodes().values(),
+                world.committed().guests().values());
         boolean isWanted = known.spec().replication().isSynchronous()
                 || known.openMigration().isPresent();
         if (open() != null) {

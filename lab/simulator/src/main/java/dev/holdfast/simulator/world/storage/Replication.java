@@ -322,7 +322,7 @@ public final class Replication {
         StartGuest start = owned.get(order.guest());
         boolean nothing = machine.disk.volume(order.guest()).live == null;
         boolean older = start != null && start.epoch() > order.epoch();
-        if (older || inUse(order.guest()) || nothing || machine.poolGivesNothing) {
+        if (older || inUse(order.guest()) || nothing || machine.poolGivesNothing || machine.failingMoves.merge(order.guest(), -1, Integer::sum) >= 0) {
             notReplicated(order, "no snapshot of the stopped volume could be taken", 1);
             return;
         }

@@ -37,6 +37,9 @@ final class AlertConditions {
     /** Troubles of single guests; those of further guests are one. */
     static final int MOST_OF_GUESTS = 64;
 
+    /** A battery lasts minutes. */
+    private static final Duration BRIEF = Duration.ofSeconds(15);
+
     private static final Duration SHORT = Duration.ofSeconds(30);
     private static final Duration USUAL = Duration.ofSeconds(60);
     /** A restart of the machine is over by then. */
@@ -126,6 +129,13 @@ final class AlertConditions {
     }
 
     private void ofNodeOrCluster(Finding finding) {
+        if (finding.area() == Finding.Area.PLAN) {
+            unwell.add(Subject.CLUSTER);
+            if (finding.fails()) {
+                add(cluster(), finding.says(), BRIEF);
+            }
+            return;
+        }
         if (finding.area() == Finding.Area.MAJORITY) {
             add(cluster(), AlertWords.cluster(state), USUAL);
             return;

@@ -140,7 +140,7 @@ public final class Fencing implements Stage {
 
     /** An orderly stop leaves nothing to prove, unless the log itself is in doubt. */
     private static boolean stoppedForGood(Turn turn, NodeState node) {
-        return node.liveness() == Liveness.STOPPED
+        return (node.liveness() == Liveness.STOPPED || turn.state().plans().stop() != null)
                 && turn.state().frozen() == null
                 && turn.state().guestsOn(node.name()).isEmpty();
     }

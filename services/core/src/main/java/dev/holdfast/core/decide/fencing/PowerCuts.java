@@ -190,6 +190,7 @@ final class PowerCuts {
         Duration patience =
                 state.settings().fencing().patienceFor(state.settings().timing());
         boolean due = !state.isHalted()
+                && !state.settings().disarmed()
                 && state.coldStart() == null
                 && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
                 && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS

@@ -116,6 +116,7 @@ public final class GapRules {
         GapState gaps = node.roles().gaps();
         boolean alone = !gaps.spoiled()
                 && state.frozen() == null
+                && state.plans().disarming() == null
                 && state.liveVoters() == state.settings().voters().size() - 1;
         if (!alone || gaps.waited().compareTo(state.settings().timing().beat().multipliedBy(2)) <= 0) {
             return null;

@@ -75,6 +75,7 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     /** Whether all voters are live and in sync, and nothing is suspect, moving, or closed to guests as for an upgrade. */
     boolean isWell() {
         return state.frozen() == null
+                && !state.isHeld()
                 && state.coldStart() == null
                 && voters.stream().allMatch(this::isReady)
                 && state.nodes().values().stream().noneMatch(this::isChanging)

@@ -30,6 +30,9 @@ public final class SettingsRule {
 
     /** Why these settings do not come into force; null if they do. */
     public static String refusalOf(ClusterState state, ClusterSettings next) {
+        if (next.disarmed() || state.plans().disarming() != null) {
+            return next.disarmed() ? "only the command 'disarm' disarms the cluster" : state.plans().underWay();
+        }
         ClusterSettings current = state.settings();
         String refusal = current == null ? null : refusalOfSuccessor(state, current, next);
         refusal = refusal != null ? refusal : FencingChangeRule.refusalOf(state, next);

@@ -6,6 +6,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -19,6 +20,9 @@ public final class Agenda {
 
     /** Their names, in order. */
     public static Collection<String> of(ClusterState state) {
+        if (state.plans().stop() != null) {
+            return List.copyOf(state.guests().keySet());
+        }
         SortedSet<String> names = null;
         for (NodeState node : state.nodes().values()) {
             if (node.isLive() && maySendAway(node)) {
@@ -28,7 +32,7 @@ public final class Agenda {
                 }
             }
         }
-        return names == null ? state.unsettledGuests() : names;
+        return GuestOrdering.byPriority(state, names == null ? state.unsettledGuests() : names);
     }
 
     private static boolean maySendAway(NodeState node) {

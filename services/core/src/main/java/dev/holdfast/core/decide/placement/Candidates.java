@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.membership.RoleRules;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
@@ -27,6 +29,9 @@ import java.util.function.UnaryOperator;
  * @param refusal why a node was refused; null if it was not
  */
 public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<String> refusal) {
+
+    /** From this load on, a node comes after one that leads the log. */
+    private static final double CROWDED = 0.8;
 
     /**
      * Candidates that hold a replica.
@@ -43,6 +48,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         ranked.sort(ReadinessRules.readyFirst(state, guest)
                 .thenComparing(untriedFirst(guest))
                 .thenComparing(node -> !guest.isMirroredOn(node))
+                .thenComparing(Affinity.groupFirst(state, guest))
                 .thenComparing(byFreshness(guest))
                 .thenComparing(askedFirst(guest))
                 .thenComparing(byPreference(state, guest)));
@@ -62,6 +68,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         ranked.sort(ReadinessRules.readyFirst(state, guest)
                 .thenComparing(untriedFirst(guest))
                 .thenComparing(askedFirst(guest))
+                .thenComparing(Affinity.groupFirst(state, guest))
                 .thenComparing(byPreference(state, guest)));
         return new Candidates(ranked, state.settings(), node -> refusalOfNode(state, guest, node));
     }
@@ -134,7 +141,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         return node.poolTrouble() == null ? null : node.name() + "'s " + node.poolTrouble();
     }
 
-    /** As {@link #refusalOfNode}, for whoever counts the memory of machines itself. */
+    /** As {@link #refusalOfNode}, for whoever counts the memory of machines and the rules between guests itself. */
     static String refusalApartFromMemory(ClusterState state, GuestState guest, String name) {
         String refusal = refusalApartFromPool(state, guest, name, false);
         return refusal != null ? refusal : refusalByPool(state.node(name));
@@ -167,7 +174,8 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         String lacking = countsMemory
                 ? MachineHosting.refusal(state, guest, name)
                 : MachineHosting.refusalApartFromMemory(guest, node);
-        return lacking != null ? lacking : GuestLinks.refusal(guest.spec(), node);
+        String refusal = lacking != null ? lacking : GuestLinks.refusal(guest.spec(), node);
+        return refusal != null || !countsMemory ? refusal : Affinity.refusal(state, guest, name);
     }
 
     /**
@@ -203,12 +211,20 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
 
     /** @param load how many guests a node has */
     static Comparator<String> byPreference(ClusterState state, GuestState guest, ToLongFunction<String> load) {
-        List<String> preferred = guest.spec().nodes().preferred();
-        return Comparator.<String>comparingInt(
-                        node -> preferred.contains(node) ? preferred.indexOf(node) : preferred.size())
+        ToDoubleFunction<String> share = node -> LoadBalance.share(state, node, state.load(node).demand().plus(guest.demand()));
+        return Comparator.<String>comparingInt(node -> rankOf(guest, node))
+                .thenComparingInt(node -> Affinity.brokenPreferences(state, guest, node))
+                .thenComparing(node -> share.applyAsDouble(node) > CROWDED)
                 .thenComparing(node -> RoleRules.leads(state.node(node)))
+                .thenComparingDouble(node -> guest.demand().equals(Usage.NONE) ? 0 : share.applyAsDouble(node))
                 .thenComparingLong(load)
                 .thenComparingInt(state::positionOf);
+    }
+
+    /** Its place in {@code nodes.preferred}; all others come last. */
+    static int rankOf(GuestState guest, String node) {
+        List<String> preferred = guest.spec().nodes().preferred();
+        return preferred.contains(node) ? preferred.indexOf(node) : preferred.size();
     }
 
     /** Whether it may run there, or is on its way. */

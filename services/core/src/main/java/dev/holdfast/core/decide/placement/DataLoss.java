@@ -38,6 +38,6 @@ public final class DataLoss {
     }
 
     private static boolean isFinal(GuestState guest, Snapshot snapshot) {
-        return guest.finalSnapshot() != null && guest.finalSnapshot().id().equals(snapshot.id());
+        return guest.plan().isFinal(snapshot, guest.finalSnapshot());
     }
 }

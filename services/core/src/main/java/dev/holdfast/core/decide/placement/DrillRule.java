@@ -101,6 +101,7 @@ public final class DrillRule {
 
     private static List<String> unwell(ClusterState state) {
         List<String> unwell = new ArrayList<>();
+        Optional.ofNullable(state.plans().underWay()).ifPresent(unwell::add);
         if (state.frozen() != null) {
             unwell.add("the cluster is frozen: " + state.frozen().reason());
         }

@@ -60,7 +60,8 @@ public final class GuestReports {
         if (!health.answering()) {
             turn.decide(Rule.PROBE, new GuestEvent.GuestUnanswering(
                     guest.name(), runner.node(), runner.epoch(), health.detail()));
-            if (guest.requested() != RequestedState.IGNORED && guest.supervised().maintenance() == null) {
+            if (guest.requested() != RequestedState.IGNORED && guest.supervised().maintenance() == null
+                    && turn.state().plans().disarming() == null) {
                 turn.decide(Rule.RESTART_POLICY, GuestEvent.StopGuest.of(
                         guest.name(), runner, true, "it does not answer: " + health.detail()));
             }

@@ -61,7 +61,7 @@ public final class Migrations {
     }
 
     private static String obstacle(ClusterState state, GuestState guest, Migration open) {
-        if (!guest.isWanted() || guest.move() == null) {
+        if (!guest.isWanted() || guest.move() == null || state.plans().stop() != null) {
             return "it is no longer to move";
         }
         if (!isLive(state, open.target())) {
@@ -96,7 +96,8 @@ public final class Migrations {
             return Answer.no(guest.name() + " has no move that can be cancelled");
         }
         if (hasToLeave(turn.state(), guest.move(), running.runner())) {
-            return Answer.no(guest.name() + " has to leave " + running.runner().node() + "; see 'status' for the reason");
+            return Answer.no(
+                    guest.name() + " has to leave " + running.runner().node() + "; see 'status' for the reason");
         }
         if (guest.openMigration().filter(Migration::isBeforeSwitch).isPresent()) {
             giveUp(turn, guest, "cancelled by " + who);
@@ -130,7 +131,8 @@ public final class Migrations {
 
     /** Rule L1. */
     private static void startTarget(Turn turn, GuestState guest, Migration open) {
-        if (turn.state().isHalted() || open.doubted()
+        if (turn.state().isHalted()
+                || open.doubted()
                 || !guest.isMirroredOn(open.target().node())
                 || !guest.runners().equals(List.of(open.source()))) {
             stays(turn, guest, "nothing may start at present", false);
@@ -176,18 +178,21 @@ public final class Migrations {
         stopTarget(turn, guest);
         Move move = guest.move();
         if (move != null) {
-            boolean leaves = isImpossible && open.failure() == null || hasToLeave(turn.state(), move, open.source());
+            boolean leaves = isImpossible && !move.onlyLive() && open.failure() == null
+                    || hasToLeave(turn.state(), move, open.source());
             turn.decide(
                     Rule.PLACEMENT,
                     leaves
-                            ? new GuestEvent.MoveBegun(guest.name(), new Move(move.purpose(), move.to(), true, 0))
+                            ? new GuestEvent.MoveBegun(
+                                    guest.name(), new Move(move.purpose(), move.to(), true, 0, move.cause(), false))
                             : new GuestEvent.MoveEnded(guest.name(), false, why));
         }
         return true;
     }
 
     private static boolean hasToLeave(ClusterState state, Move move, Runner source) {
-        return move.purpose() == Move.Purpose.EVACUATION || state.node(source.node()).shutdown() != null;
+        return move.purpose() == Move.Purpose.EVACUATION
+                || state.node(source.node()).shutdown() != null;
     }
 
     private static void stopTarget(Turn turn, GuestState guest) {
@@ -204,7 +209,7 @@ public final class Migrations {
         String writer = guest.lastWriter().node();
         List<String> holders = Stream.of(writer, open.otherThan(writer).node())
                 .filter(guest.liveCopies()::contains)
-.filter(node -> node.equals(writer) || !open.doubted())
+                .filter(node -> node.equals(writer) || !open.doubted())
                 .toList();
         Optional<String> live = holders.stream()
                 .filter(node -> turn.state().node(node).isLive())

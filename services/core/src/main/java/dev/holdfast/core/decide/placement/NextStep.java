@@ -57,6 +57,7 @@ public final class NextStep {
             return forgetIfRemoving(turn, guest);
         }
         String blocker = blockerOf(turn.state(), guest);
+        blocker = blocker != null ? blocker : GuestHolds.ofStart(turn.state(), guest);
         return blocker == null ? Starts.begin(turn, guest) : waits(turn, guest, blocker, List.of());
     }
 
@@ -112,8 +113,24 @@ public final class NextStep {
         if (blocker != null || !guest.isWanted()) {
             return isVoid(turn, guest, promoted.node(), blocker != null ? blocker : "it is not wanted any more");
         }
+        String awaited = GuestOrdering.awaited(turn.state(), guest);
+        boolean hasWaited = awaited != null || guest.plan().waitsSince() != null;
+        if (turn.state().plans().stop() != null || hasWaited && isOutdated(turn.state(), guest, node)) {
+            return isVoid(turn, guest, promoted.node(), "things have changed before its start");
+        }
+        if (awaited != null) {
+            return waits(turn, guest, awaited, List.of());
+        }
         Starts.order(turn, guest, new Runner(promoted.node(), promoted.incarnation(), promoted.epoch()), false);
         return true;
+    }
+
+    /** While a promoted guest waited for others, its node was closed, or the one with its newest data came back. */
+    private static boolean isOutdated(ClusterState state, GuestState guest, NodeState node) {
+        String writer = guest.lastWriter().node();
+        return node.closed() != null
+                || guest.move() == null && !writer.equals(node.name()) && guest.hasNewestVolumeOn(writer) && state.node(writer).isLive()
+                        && !guest.asideAsked().containsKey(writer);
     }
 
     private static boolean whenHanding(Turn turn, GuestState guest, GuestPhase.Handing handing) {
@@ -149,7 +166,7 @@ public final class NextStep {
             return false;
         }
         if (!guest.isWanted()) {
-            return stop(turn, guest, runner, guest.removing() ? "it is being removed"
+            return stopInOrder(turn, guest, runner, guest.removing() ? "it is being removed"
                     : "it is wanted " + guest.requested().name().toLowerCase(java.util.Locale.ROOT));
         }
         NodeState node = turn.state().node(runner.node());
@@ -157,7 +174,11 @@ public final class NextStep {
             return false;
         }
         if (node.shutdown() == ShutdownPolicy.FREEZE) {
-            return stop(turn, guest, runner, runner.node() + " is being shut down, and comes back with it");
+            return stopInOrder(turn, guest, runner, runner.node() + " is being shut down, and comes back with it");
+        }
+        String hold = GuestHolds.ofRun(turn.state(), guest);
+        if (hold != null) {
+            return stopInOrder(turn, guest, runner, hold);
         }
         if (guest.move() != null) {
             return leave(turn, guest, runner);
@@ -165,11 +186,18 @@ public final class NextStep {
         if (node.givesGuestsAway()) {
             return drain(turn, guest, runner, node);
         }
+        if (turn.state().isHeld()) {
+            return setAsideSuperseded(turn, guest, runner);
+        }
         return setAsideSuperseded(turn, guest, runner)
                 || GuestLinks.leave(turn, guest, runner)
                 || Pools.leave(turn, guest, running)
                 || Branches.drop(turn, guest)
                 || failBack(turn, guest, running);
+    }
+
+    private static boolean stopInOrder(Turn turn, GuestState guest, Runner runner, String reason) {
+        return !GuestOrdering.awaitsSuccessor(turn.state(), guest) && stop(turn, guest, runner, reason);
     }
 
     private static boolean stop(Turn turn, GuestState guest, Runner runner, String reason) {
@@ -192,7 +220,7 @@ public final class NextStep {
         if (MachineHosting.mayLoseItsRoom(turn.state(), guest, target)) {
             return false;
         }
-        String cutOff = GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
+        String cause = move.cause() != null ? move.cause() : GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
         if (guest.mirror() != null && setAsideSuperseded(turn, guest, runner)) {
             return true;
         }
@@ -203,7 +231,7 @@ public final class NextStep {
         if (guest.surplus().containsKey(target) && guest.mayRunOn(target)) {
             return false;
         }
-        return stop(turn, guest, runner, cutOff == null ? move.purpose().to(target) : Move.switchover(target, cutOff));
+        return stop(turn, guest, runner, cause == null ? move.purpose().to(target) : Move.switchover(target, cause));
     }
 
     private static boolean drain(Turn turn, GuestState guest, Runner runner, NodeState node) {

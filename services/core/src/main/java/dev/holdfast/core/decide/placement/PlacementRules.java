@@ -31,6 +31,7 @@ public final class PlacementRules {
      */
     public static Comparator<String> order(ClusterState state, GuestState guest, ToLongFunction<String> load) {
         return Comparator.<String, Boolean>comparing(node -> !guest.isMirroredOn(node))
+                .thenComparing(Affinity.groupFirst(state, guest))
                 .thenComparingLong(node -> guest.replicas().containsKey(node)
                         ? -guest.replicas().get(node).epoch()
                         : 0)

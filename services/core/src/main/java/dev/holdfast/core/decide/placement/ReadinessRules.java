@@ -119,7 +119,7 @@ public final class ReadinessRules {
         return state.node(writer).isLive() && guest.liveCopies().contains(writer);
     }
 
-    private static boolean isFarAhead(GuestState guest, Snapshot one, Snapshot other) {
+    static boolean isFarAhead(GuestState guest, Snapshot one, Snapshot other) {
         Duration usual = guest.spec().replication().interval().multipliedBy(2).plus(ON_ITS_WAY);
         return one.epoch() == other.epoch()
                 ? one.takenAt().minus(other.takenAt()).compareTo(usual) > 0

@@ -81,7 +81,10 @@ public final class ReplicaReports {
                 && handing.source().equals(taken.node())
                 && handing.sourceIncarnation().equals(taken.incarnation())
                 && taken.snapshot().epoch() >= handing.epoch();
-        if (awaited) {
+        boolean ofParked = guest.plan().parked() && guest.finalSnapshot() == null && taken.last()
+                && guest.phase() instanceof GuestPhase.Idle && guest.runners().isEmpty() && guest.hasNewestVolumeOn(taken.node())
+                && taken.snapshot().epoch() >= guest.lastWriter().epoch();
+        if (awaited || ofParked) {
             turn.decide(Rule.OWN_REPORT, new GuestEvent.FinalSnapshotKnown(guest.name(), taken.snapshot()));
         }
     }

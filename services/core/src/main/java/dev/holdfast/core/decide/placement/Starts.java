@@ -17,6 +17,8 @@ import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * Where a guest that may be started is started: on its last writer if that can be, since its volume is the newest
@@ -55,7 +57,7 @@ public final class Starts {
                     + node.liveness().word(), java.util.List.of());
         }
         boolean leftBehind = node.shutdown() == ShutdownPolicy.FAILOVER && guest.outage() != null;
-        boolean awaited = node.liveness() == STOPPED && !leftBehind;
+        boolean awaited = node.liveness() == STOPPED && !leftBehind && !hasLastCopy(state, guest);
         if (awaited && !guest.lossAccepted()) {
             return NextStep.waits(turn, guest, "its newest volume is on " + node.name()
                     + ", which was stopped; start the node, or accept the loss", java.util.List.of());
@@ -67,6 +69,12 @@ public final class Starts {
                     + ", which is awaited; or accept the loss", java.util.List.of());
         }
         return promote(turn, guest);
+    }
+
+    /** Whether the stop of the whole cluster has left all its data on the node that would be promoted. */
+    private static boolean hasLastCopy(ClusterState state, GuestState guest) {
+        String best = guest.plan().parked() ? Candidates.of(state, guest, null).best() : null;
+        return best != null && (guest.isMirroredOn(best) || guest.plan().isFinal(guest.replicas().get(best), guest.finalSnapshot()));
     }
 
     /** The machine that wrote last was replaced: its volume does not come back, and nobody waits for it. */
@@ -89,6 +97,10 @@ public final class Starts {
     }
 
     private static boolean start(Turn turn, GuestState guest, NodeState node, boolean newVolume) {
+        String awaited = GuestOrdering.awaited(turn.state(), guest);
+        if (awaited != null) {
+            return NextStep.waits(turn, guest, awaited, java.util.List.of());
+        }
         order(turn, guest, new Runner(node.name(), node.incarnation(), turn.state().epochs() + 1), newVolume);
         return true;
     }
@@ -231,6 +243,11 @@ public final class Starts {
         Candidates candidates = Candidates.of(state, guest, null);
         String best = candidates.best();
         if (best == null) {
+            List<String> byRules = guest.replicas().keySet().stream().filter(node -> state.node(node).isLive())
+                    .map(node -> Affinity.refusal(state, guest, node)).filter(Objects::nonNull).toList();
+            if (!byRules.isEmpty()) {
+                return NextStep.waits(turn, guest, "no node can take it: " + String.join(", ", byRules), candidates.refused());
+            }
             boolean byPools = state.settings().nodes().stream().anyMatch(
                     node -> guest.replicas().containsKey(node) && Candidates.isRefusedByPool(state, guest, node));
             boolean byLinks = guest.replicas().keySet().stream().map(state::node)
@@ -259,6 +276,12 @@ public final class Starts {
         if (ahead != null && !guest.lossAccepted()) {
             return NextStep.waits(turn, guest, ahead + " holds a newer replica than " + best + "; add " + ahead
                     + " to replication.targets, or accept the loss", candidates.refused());
+        }
+        String rule = Affinity.farAhead(state, guest, best).map(node -> Affinity.refusal(state, guest, node))
+                .filter(Objects::nonNull).findFirst().orElse(null);
+        if (rule != null && !guest.lossAccepted()) {
+            return NextStep.waits(turn, guest, rule + ", and holds a much newer replica than " + best
+                    + "; change the rule, or accept the loss", candidates.refused());
         }
         Duration loss = DataLoss.of(state, guest, snapshot);
         Duration most = guest.spec().lossLimit();

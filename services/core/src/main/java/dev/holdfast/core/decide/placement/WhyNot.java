@@ -54,7 +54,7 @@ public final class WhyNot {
         if (node.closed() != null) {
             return Rule.OPERATOR;
         }
-        if (!node.hasGuard() || !guest.spec().nodes().allows(node.name())
+        if (!node.hasGuard() || !guest.spec().nodes().allows(node.name()) || Affinity.refusal(state, guest, node.name()) != null
                 || MachineHosting.refusal(state, guest, node.name()) != null || GuestLinks.refusal(guest.spec(), node) != null) {
             return Rule.PLACEMENT;
         }

@@ -17,6 +17,7 @@ import dev.holdfast.core.decide.placement.ReplicationCommands;
 import dev.holdfast.core.decide.placement.Restores;
 import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.decide.placement.SnapshotRules;
+import dev.holdfast.core.decide.plan.PlanRules;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
@@ -52,6 +53,9 @@ public final class Commands {
             case OperatorCommand.BackupCommand _ -> onGuest(turn, command, guest -> BackupRequests.answer(turn, guest, command));
             case OperatorCommand.GuestMaintenanceRequest _ ->
                 onGuest(turn, command, guest -> GuestMaintenance.answer(turn, guest, command));
+            case OperatorCommand.PlanRequest request -> answer(turn, command, PlanRules.answer(turn, command, request));
+            case OperatorCommand.TestFencing _, OperatorCommand.TestWatchdog _ when turn.state().plans().underWay() != null ->
+                answer(turn, command, Answer.no(turn.state().plans().underWay()));
             case OperatorCommand.FenceRequest _ -> onNode(turn, command, node -> FenceCommands.answer(turn, node, command));
             case OperatorCommand.TestWatchdog _ -> onNode(turn, command, node -> WatchdogRules.answer(turn, node, command));
             case OperatorCommand.RenameGuest rename -> onGuest(turn, command, guest -> Renames.answer(turn, guest, rename));
@@ -135,7 +139,8 @@ public final class Commands {
         if (failedUnseen) {
             stopAgain(turn, guest, true, "it did not answer while it was ignored");
         }
-        return Answer.yes(guest.name() + " is wanted started");
+        return Answer.yes(guest.name() + " is wanted started"
+                + (turn.state().plans().stop() == null ? "" : "; the whole cluster is stopped until 'cluster start'"));
     }
 
     private static Answer stop(Turn turn, GuestState guest) {
@@ -225,7 +230,7 @@ public final class Commands {
             }
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(
-                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, asked.cold(), asked.bytesPerSecond())));
+                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, asked.cold(), asked.bytesPerSecond(), null, false)));
         return Answer.yes(guest.name() + " moves" + (to == null ? "" : " to " + to));
     }
 

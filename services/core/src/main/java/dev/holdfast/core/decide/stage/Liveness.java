@@ -22,6 +22,7 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Observation;
@@ -205,7 +206,8 @@ public final class Liveness implements Stage {
     /** Whoever joins is one version behind at the most, so that it may have taken on no other unheard than that in force. */
     private static String refusalOfOldSettings(Turn turn, Heartbeat beat) {
         long inForce = turn.state().settings().version();
-        return beat.settingsVersion() >= inForce - 1
+        boolean missedArming = Disarming.isEndless(beat.lease()) && turn.state().plans().disarming() == null;
+        return beat.settingsVersion() >= inForce - (missedArming ? 0 : 1)
                 ? null
                 : "it runs settings v" + beat.settingsVersion() + ", and v" + inForce + " is in force";
     }

@@ -14,8 +14,11 @@ import dev.holdfast.core.decide.placement.GuestReports;
 import dev.holdfast.core.decide.placement.NextStep;
 import dev.holdfast.core.decide.placement.ReadinessRules;
 import dev.holdfast.core.decide.placement.ReplicaReports;
+import dev.holdfast.core.decide.placement.RuleCheck;
 import dev.holdfast.core.decide.placement.Runners;
 import dev.holdfast.core.decide.placement.TargetsRule;
+import dev.holdfast.core.decide.plan.HostReports;
+import dev.holdfast.core.decide.plan.PlanRules;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
@@ -23,6 +26,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
@@ -54,6 +58,7 @@ public final class Placement implements Stage {
             case OperatorCommand command -> Commands.answer(turn, command);
             case GuestReport report -> GuestReports.take(turn, report);
             case ReadinessReport report -> ReadinessRules.take(turn, report);
+            case HostReport report -> HostReports.take(turn, report);
             case ReplicaReport report -> ReplicaReports.take(turn, report);
             default -> { }
         }
@@ -67,6 +72,7 @@ public final class Placement implements Stage {
         Alerting.run(turn);
         BackupRules.run(turn, before);
         keepTime(turn);
+        PlanRules.run(turn, before);
         WatchdogRules.run(turn);
         RoleRules.run(turn);
     }
@@ -125,7 +131,7 @@ public final class Placement implements Stage {
         }
         turn.decide(Rule.OPERATOR, new ClusterEvent.CommandAnswered(
                 change.commandId(), name, refusal == null,
-                refusal == null ? name + " is declared" : refusal));
+                refusal == null ? name + " is declared" + RuleCheck.remarks(turn.state(), turn.state().guests().get(name)) : refusal));
     }
 
     /**
@@ -157,6 +163,10 @@ public final class Placement implements Stage {
         String ofTargets = TargetsRule.refusalOf(turn.state(), change);
         if (ofTargets != null) {
             return ofTargets;
+        }
+        String ofRules = new RuleCheck(turn.state(), change.spec()).refusal();
+        if (ofRules != null) {
+            return ofRules;
         }
         String ofStorage = StorageNames.refusalOf(turn.state(), change.spec());
         if (ofStorage != null) {

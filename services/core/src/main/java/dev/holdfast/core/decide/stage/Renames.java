@@ -49,15 +49,26 @@ public final class Renames {
         if (state.guests().containsKey(to)) {
             return "guest " + to + " already exists";
         }
+        if (!state.guestsNaming(to).isEmpty()) {
+            return namedBy(state, to);
+        }
         Map<String, String> renames = state.storage().renames();
         return renames.containsValue(to) && !to.equals(renames.get(guest.name()))
                 ? "another guest is being renamed to " + to
                 : null;
     }
 
+    private static String namedBy(ClusterState state, String name) {
+        return "the order or the rules of " + String.join(", ", state.guestsNaming(name)) + " name " + name
+                + "; remove it there first";
+    }
+
     private static String refusalOfMoment(ClusterState state, GuestState guest, boolean restart) {
         if (guest.removing()) {
             return guest.name() + " is being removed";
+        }
+        if (!state.guestsNaming(guest.name()).isEmpty()) {
+            return namedBy(state, guest.name());
         }
         if (guest.destination() != null) {
             return guest.name() + " is on its way to " + guest.destination() + "; ask again when it runs there";

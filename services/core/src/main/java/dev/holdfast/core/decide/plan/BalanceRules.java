@@ -1,0 +1,86 @@
+package dev.holdfast.core.decide.plan;
+
+import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.placement.Corrections;
+import dev.holdfast.core.decide.placement.LoadBalance;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.plan.BalancePolicy;
+import dev.holdfast.core.plan.Balancing;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Move;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Moves one guest at a time while the load has been uneven for long. */
+final class BalanceRules {
+
+    private BalanceRules() {}
+
+    static Answer set(Turn turn, String who, BalancePolicy policy) {
+        if (policy == null) {
+            return PlanRules.accept(turn, new PlanEvent.BalancingChanged(null, who + " switches balancing off"));
+        }
+        Balancing before = turn.state().plans().balancing();
+        return policy.mistake()
+                .map(Answer::no)
+                .orElseGet(() -> PlanRules.accept(
+                        turn,
+                        new PlanEvent.BalancingChanged(
+                                new Balancing(policy, null, before == null ? List.of() : before.moves()),
+                                who + " switches balancing on: " + policy)));
+    }
+
+    static void step(Turn turn) {
+        ClusterState state = turn.state();
+        Balancing balancing = state.plans().balancing();
+        if (balancing == null
+                || state.plans().underWay() != null
+                || state.guests().values().stream().anyMatch(Corrections::isUnderWay)) {
+            return;
+        }
+        LoadBalance load = new LoadBalance(state, balancing.policy());
+        if (load.isUneven() != (balancing.unevenSince() != null)) {
+            turn.decide(
+                    Rule.PLACEMENT,
+                    new PlanEvent.BalancingChanged(
+                            new Balancing(
+                                    balancing.policy(),
+                                    load.isUneven() ? state.clock().now() : null,
+                                    balancing.moves()),
+                            "the load is " + (load.isUneven() ? "uneven" : "even enough") + ", in percent: "
+                                    + load.loads()));
+        } else if (load.isUneven()
+                && PlanRules.hasPassed(
+                        state, balancing.unevenSince(), balancing.policy().after())) {
+            move(turn, balancing, load);
+        }
+    }
+
+    private static void move(Turn turn, Balancing balancing, LoadBalance load) {
+        BalancePolicy policy = balancing.policy();
+        long now = turn.state().clock().now().toSeconds();
+        List<Long> moves = new ArrayList<>(balancing.moves());
+        moves.removeIf(at -> now - at >= Duration.ofDays(1).toSeconds());
+        if (moves.size() >= policy.limit()
+                || !moves.isEmpty() && now - moves.getLast() < policy.rest().toSeconds()) {
+            return;
+        }
+        load.next().ifPresent(step -> {
+            moves.add(now);
+            turn.decide(
+                    Rule.PLACEMENT,
+                    new PlanEvent.BalancingChanged(
+                            new Balancing(policy, balancing.unevenSince(), moves),
+                            "balancing makes move " + moves.size() + " of at most " + policy.limit() + " a day"));
+            turn.decide(
+                    Rule.PLACEMENT,
+                    new GuestEvent.MoveBegun(
+                            step.guest(),
+                            new Move(Move.Purpose.SWITCHOVER, step.to(), false, 0, step.cause(), !policy.cold())));
+        });
+    }
+}

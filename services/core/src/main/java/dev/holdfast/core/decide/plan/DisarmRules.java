@@ -1,0 +1,141 @@
+package dev.holdfast.core.decide.plan;
+
+import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import java.time.Duration;
+import java.util.List;
+
+/** Switches protection off and on: rules D1 to D4. Each is a version of the settings, so heartbeats show who has taken it on. */
+final class DisarmRules {
+
+    private static final Duration LONGEST = Duration.ofDays(7);
+
+    /** The cluster arms itself only when the log has worked for so long. */
+    private static final Duration CALM = Duration.ofMinutes(2);
+
+    /** Arming takes at least so long, so that what probes found during the work is read and outdated. */
+    private static final Duration PROBES = Duration.ofSeconds(8);
+
+    private DisarmRules() {}
+
+    /** Asked again, it only sets the time anew. */
+    static Answer disarm(Turn turn, Duration duration, String who, String why) {
+        ClusterState state = turn.state();
+        if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {
+            return Answer.no("the time must be more than 0s and at most " + DurationText.of(LONGEST));
+        }
+        String obstacle = state.settings().disarmed() ? null : obstacle(state);
+        if (obstacle != null) {
+            return Answer.no(obstacle);
+        }
+        Answer answer = PlanRules.accept(
+                turn,
+                new PlanEvent.DisarmingChanged(
+                        new Disarming(who, why, state.clock().now().plus(duration)),
+                        who + " disarms the cluster for " + DurationText.of(duration) + ": " + why));
+        set(turn, true, who, why);
+        return answer;
+    }
+
+    private static String obstacle(ClusterState state) {
+        List<String> busy = PlanRules.nodes(
+                state,
+                node -> NodeFencing.of(node).cut() != null
+                        || NodeFencing.of(node).test() != null
+                        || state.plans().disarming() == null
+                                && node.mayRunWhatItNames()
+                                && (!node.isLive()
+                                        || node.settingsVersion()
+                                                != state.settings().version()));
+        if (!busy.isEmpty()) {
+            return String.join(", ", busy)
+                    + " is silent, being fenced or tested, or has older settings; ask again when that is over";
+        }
+        if (state.plans().disarming() != null) {
+            return null;
+        }
+        return state.isHalted() ? state.whyHalted() : state.plans().underWay();
+    }
+
+    static Answer arm(Turn turn, String who, String why) {
+        if (turn.state().plans().disarming() == null) {
+            return Answer.yes("the cluster is armed already");
+        }
+        set(turn, false, who, why);
+        return Answer.yes("the cluster is armed once every node holds its lease again, or is proven off");
+    }
+
+    private static void set(Turn turn, boolean disarmed, String who, String why) {
+        if (turn.state().settings().disarmed() != disarmed) {
+            turn.decide(
+                    Rule.OPERATOR,
+                    new ClusterEvent.SettingsApplied(turn.state().settings().nextDisarmed(disarmed, who, why)));
+            if (!disarmed) {
+                postpone(turn, PROBES, who + " arms the cluster");
+            }
+        }
+    }
+
+    private static void postpone(Turn turn, Duration time, String says) {
+        Disarming old = turn.state().plans().disarming();
+        turn.decide(
+                Rule.OPERATOR,
+                new PlanEvent.DisarmingChanged(
+                        new Disarming(
+                                old.who(), old.why(), turn.state().clock().now().plus(time)),
+                        says));
+    }
+
+    /** @param passed since the last step; that is long if the log stood still */
+    static void step(Turn turn, Duration passed) {
+        ClusterState state = turn.state();
+        Disarming disarming = state.plans().disarming();
+        if (disarming == null) {
+            return;
+        }
+        if (!state.settings().disarmed()) {
+            if (Disarming.awaited(state).isEmpty() && PlanRules.hasPassed(state, disarming.until(), Duration.ZERO)) {
+                finish(turn);
+            }
+        } else if (passed.compareTo(state.settings().timing().lease()) > 0
+                && PlanRules.hasPassed(state, disarming.until(), CALM.negated())) {
+            postpone(turn, CALM, "the log stood still, so the cluster stays disarmed for " + DurationText.of(CALM));
+        } else if (PlanRules.hasPassed(state, disarming.until(), Duration.ZERO)
+                && PlanRules.nodes(state, node -> node.mayRunWhatItNames() && !node.isLive())
+                        .isEmpty()) {
+            // While a node is silent, somebody may still be at the cables.
+            set(turn, false, "holdfast", "the time is over");
+        }
+    }
+
+    private static void finish(Turn turn) {
+        turn.decide(
+                Rule.OPERATOR,
+                new PlanEvent.DisarmingChanged(
+                        null, "the cluster is armed: every node holds its lease, or is proven off"));
+        for (GuestState guest : turn.state().guests().values()) {
+            if (guest.plan().silent()
+                    && guest.isWanted()
+                    && guest.supervised().maintenance() == null
+                    && guest.phase() instanceof GuestPhase.Running running) {
+                turn.decide(
+                        Rule.RESTART_POLICY,
+                        GuestEvent.StopGuest.of(
+                                guest.name(),
+                                running.runner(),
+                                true,
+                                "it does not answer now that the cluster is armed"));
+            }
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package dev.holdfast.core.decide.plan;
+
+import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.placement.Starts;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.plan.ClusterStop;
+import dev.holdfast.core.plan.ClusterStop.Stage;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The whole cluster off and on. Placement stops the guests in order, and starts none while the stop lasts. */
+final class StopRules {
+
+    /** For the last copies. */
+    static final Duration ON_BATTERY = Duration.ofMinutes(1);
+
+    private static final Duration ON_MAINS = Duration.ofMinutes(10);
+
+    /** A host that was told to go off, and is still there after this, stays. */
+    private static final Duration GOES_OFF_WITHIN = Duration.ofMinutes(5);
+
+    private StopRules() {}
+
+    static Answer stop(Turn turn, String who, boolean powerOff) {
+        ClusterState state = turn.state();
+        List<String> unwilling = PlanRules.nodes(state, node -> powerOff && node.isLive() && !mayPowerOff(state, node));
+        if (!unwilling.isEmpty()) {
+            return Answer.no("host.yaml on " + String.join(", ", unwilling)
+                    + " has no line 'poweroff'; add it, or leave out --poweroff");
+        }
+        return isGoingOff(state)
+                ? Answer.yes("the hosts are going off already")
+                : begin(turn, who, true, false, powerOff);
+    }
+
+    static Answer begin(Turn turn, String who, boolean byPerson, boolean byUps, boolean powerOff) {
+        return PlanRules.accept(
+                turn,
+                new PlanEvent.StopChanged(
+                        new ClusterStop(
+                                who,
+                                byPerson,
+                                byUps,
+                                powerOff,
+                                Stage.STOPPING,
+                                turn.state().clock().now(),
+                                boots(turn.state())),
+                        who + " stops the whole cluster"));
+    }
+
+    static Answer start(Turn turn, String who) {
+        if (turn.state().plans().stop() == null) {
+            return Answer.yes("the cluster is not stopped");
+        }
+        return isGoingOff(turn.state())
+                ? Answer.no("the hosts are going off; switch them on, and the cluster starts by itself")
+                : end(turn, who + " asks for it");
+    }
+
+    static Answer end(Turn turn, String why) {
+        return PlanRules.accept(turn, new PlanEvent.StopChanged(null, "the cluster starts again: " + why));
+    }
+
+    static boolean isGoingOff(ClusterState state) {
+        ClusterStop stop = state.plans().stop();
+        return stop != null
+                && !PlanRules.hasPassed(state, stop.since(), GOES_OFF_WITHIN)
+                && !PlanRules.nodes(
+                                state,
+                                node -> node.isLive()
+                                        && stop.switchesOff(node.name(), node.incarnation())
+                                        && mayPowerOff(state, node))
+                        .isEmpty();
+    }
+
+    private static boolean mayPowerOff(ClusterState state, NodeState node) {
+        return state.plans()
+                .host(node)
+                .filter(host -> host.facts().mayPowerOff())
+                .isPresent();
+    }
+
+    static void step(Turn turn) {
+        ClusterState state = turn.state();
+        ClusterStop stop = state.plans().stop();
+        if (stop == null) {
+            return;
+        }
+        Predicate<NodeState> isBack = node ->
+                node.isLive() && node.incarnation().boot() > stop.boots().getOrDefault(node.name(), -1L);
+        if (PlanRules.isMajority(state, isBack)) {
+            if (state.coldStart() == null && !isGoingOff(state)) {
+                end(turn, String.join(", ", PlanRules.nodes(state, isBack)) + " have booted");
+            }
+        } else if (stop.stage() == Stage.STOPPING
+                && state.guests().values().stream().noneMatch(guest -> isYetToStop(state, guest))) {
+            advance(turn, stop, Stage.COPYING, "the guests have stopped; last copies are made");
+            state.guests().values().forEach(guest -> copy(turn, guest));
+        } else if (stop.stage() == Stage.COPYING) {
+            finish(turn, stop);
+        }
+    }
+
+    private static boolean isYetToStop(ClusterState state, GuestState guest) {
+        return guest.requested() != RequestedState.IGNORED
+                && !(guest.phase() instanceof GuestPhase.Errored)
+                && guest.runners().stream()
+                        .anyMatch(runner -> state.node(runner.node()).isLive());
+    }
+
+    private static void copy(Turn turn, GuestState guest) {
+        for (String target : lacking(turn.state(), guest)) {
+            NodeState writer = turn.state().node(guest.lastWriter().node());
+            turn.decide(
+                    Rule.OPERATOR,
+                    new GuestEvent.ReplicateFinal(
+                            guest.name(),
+                            Starts.newestEpochOn(writer, guest),
+                            writer.name(),
+                            writer.incarnation(),
+                            target,
+                            turn.state().node(target).incarnation()));
+        }
+    }
+
+    /** The nodes that can get the last copy of a stopped guest, and do not have it. */
+    private static List<String> lacking(ClusterState state, GuestState guest) {
+        String writer = guest.lastWriter() == null ? null : guest.lastWriter().node();
+        boolean hasOne = guest.isWanted()
+                && guest.phase() instanceof GuestPhase.Idle
+                && guest.runners().isEmpty()
+                && !guest.replication().isPaused()
+                && guest.hasNewestVolumeOn(writer)
+                && state.node(writer).isLive()
+                && !guest.asideAsked().containsKey(writer);
+        return PlanRules.nodes(
+                state,
+                node -> hasOne
+                        && node.isLive()
+                        && !guest.liveCopies().contains(node.name())
+                        && guest.spec().replication().isTarget(node.name())
+                        && !holdsLast(guest, node.name()));
+    }
+
+    private static boolean holdsLast(GuestState guest, String node) {
+        return guest.replicas().containsKey(node)
+                && guest.plan().isFinal(guest.replicas().get(node), guest.finalSnapshot());
+    }
+
+    private static void finish(Turn turn, ClusterStop stop) {
+        ClusterState state = turn.state();
+        if (state.guests().values().stream()
+                        .allMatch(guest -> lacking(state, guest).isEmpty())
+                || PlanRules.hasPassed(
+                        state,
+                        stop.since(),
+                        PlanRules.nodes(state, node -> state.plans().ups(node).isOnBattery())
+                                                .isEmpty()
+                                        && !stop.byUps()
+                                ? ON_MAINS
+                                : ON_BATTERY)) {
+            advance(turn, stop, Stage.STOPPED, "the cluster is stopped" + ClusterStop.leftOut(state));
+        }
+    }
+
+    private static void advance(Turn turn, ClusterStop stop, Stage stage, String says) {
+        turn.decide(
+                Rule.OPERATOR,
+                new PlanEvent.StopChanged(
+                        new ClusterStop(
+                                stop.who(),
+                                stop.byPerson(),
+                                stop.byUps(),
+                                stop.powerOff(),
+                                stage,
+                                turn.state().clock().now(),
+                                boots(turn.state())),
+                        says));
+    }
+
+    private static Map<String, Long> boots(ClusterState state) {
+        return PlanRules.nodes(state, node -> node.incarnation() != null).stream()
+                .collect(Collectors.toMap(
+                        node -> node, node -> state.node(node).incarnation().boot()));
+    }
+}

@@ -1,0 +1,134 @@
+package dev.holdfast.core.decide.plan;
+
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.NodeCommands;
+import dev.holdfast.core.decide.placement.GuestOrdering;
+import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.plan.ClusterStop;
+import dev.holdfast.core.plan.HostState;
+import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What follows from low batteries: the stop of the cluster if they cost its majority, and otherwise a drain. */
+final class UpsRules {
+
+    /** For a host to go off. */
+    private static final Duration POWER_OFF = Duration.ofMinutes(1);
+
+    /** By then other hosts on the same UPS have noticed too, and the cluster stops instead. */
+    private static final Duration ALONE_AFTER = Duration.ofSeconds(20);
+
+    private UpsRules() {}
+
+    /** How long the stop of the cluster may take: the longest chain of stops, the last copies, and the hosts. */
+    static Duration needed(ClusterState state) {
+        Map<String, Duration> known = new HashMap<>();
+        return longest(state, state.guests().values().stream(), known)
+                .plus(StopRules.ON_BATTERY)
+                .plus(POWER_OFF);
+    }
+
+    private static Duration longest(ClusterState state, Stream<GuestState> guests, Map<String, Duration> known) {
+        return guests.filter(guest -> !guest.runners().isEmpty())
+                .map(guest -> {
+                    if (!known.containsKey(guest.name())) {
+                        known.put(
+                                guest.name(),
+                                guest.spec()
+                                        .stopGrace()
+                                        .plus(longest(state, GuestOrdering.successors(state, guest), known)));
+                    }
+                    return known.get(guest.name());
+                })
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    static void step(Turn turn) {
+        ClusterState state = turn.state();
+        Plans plans = state.plans();
+        ClusterStop stop = plans.stop();
+        List<String> low = PlanRules.nodes(
+                state,
+                node -> node.isLive()
+                        && plans.host(node)
+                                .filter(host -> host.facts().ups() == UpsStatus.LOW
+                                        && host.hasLasted(state.clock().now()))
+                                .isPresent());
+        boolean isLost = !low.isEmpty()
+                && !PlanRules.isMajority(state, node -> node.mayRunWhatItNames() && !low.contains(node.name()));
+        if (isLost && (stop == null || !stop.powerOff())) {
+            StopRules.begin(
+                    turn,
+                    stop == null ? "the low UPS of " + String.join(", ", low) : stop.who(),
+                    stop != null,
+                    true,
+                    true);
+        } else if (stop != null && stop.byUps() && hasPowerAgain(state)) {
+            withdraw(turn, stop);
+        }
+        for (String node : plans.hosts().keySet()) {
+            plans.host(state.node(node)).ifPresent(host -> drain(turn, state.node(node), host));
+        }
+    }
+
+    /** What a person has stopped does not start again only because the power returns. */
+    private static void withdraw(Turn turn, ClusterStop stop) {
+        if (!stop.byPerson()) {
+            StopRules.end(turn, "the power is back");
+        } else if (stop.stage() != ClusterStop.Stage.STOPPED) {
+            StopRules.begin(turn, stop.who(), true, false, false);
+        }
+    }
+
+    /** After the hosts were off, the stop ends as any other does. */
+    private static boolean hasPowerAgain(ClusterState state) {
+        return state.coldStart() == null
+                && !StopRules.isGoingOff(state)
+                && PlanRules.isMajority(
+                        state,
+                        node -> node.isLive()
+                                && state.plans()
+                                        .host(node)
+                                        .filter(UpsRules::hasMains)
+                                        .isPresent());
+    }
+
+    private static boolean hasMains(HostState host) {
+        return host.facts().ups() == UpsStatus.ONLINE || host.facts().ups() == UpsStatus.NONE;
+    }
+
+    private static void drain(Turn turn, NodeState node, HostState host) {
+        boolean isDue = host.facts().ups() == UpsStatus.LOW
+                && PlanRules.hasPassed(turn.state(), host.since(), ALONE_AFTER)
+                && node.isLive();
+        if (isDue
+                && !host.drained()
+                && !node.maintenance()
+                && turn.state().plans().stop() == null) {
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    new PlanEvent.HostChanged(
+                            node.name(),
+                            host.with(HostState::drained, true),
+                            node.name() + " is drained, because its UPS is nearly empty"));
+            NodeCommands.beginMaintenance(turn, node);
+        } else if (host.drained() && hasMains(host)) {
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    new PlanEvent.HostChanged(
+                            node.name(), host.with(HostState::drained, false), node.name() + " has power again"));
+            NodeCommands.endMaintenance(turn, node);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.holdfast.core.message;
+
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.plan.HostFacts;
+import dev.holdfast.core.plan.Usage;
+import dev.holdfast.core.state.Sorted;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What a node says of its host, on {@code guest.reports} under the node's name.
+ *
+ * @param runtime how long its battery lasts; null if it is not in use, or that is not known
+ * @param order of a rolling reboot, that it has carried out last; 0 for none
+ * @param failure why that failed; null if it did not
+ */
+public record HostReport(
+        String node,
+        Incarnation incarnation,
+        HostFacts facts,
+        Duration runtime,
+        Map<String, Usage> usage,
+        long order,
+        String failure)
+        implements Message {
+
+    public HostReport {
+        usage = Sorted.map(usage);
+    }
+
+    @Override
+    public String summary() {
+        return node + " reports on its host; its UPS " + facts.ups().says();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.holdfast.core.plan;
+
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Protection is off (rules D1 to D4). Once the settings no longer say so, it is coming back.
+ *
+ * @param until when the cluster arms itself, by its clock
+ */
+public record Disarming(String who, String why, Duration until) {
+
+    /** What the heartbeats of a disarmed node name, so R3 and R6 hold as ever. */
+    public static final Duration LEASE = Duration.ofDays(365);
+
+    /** Whether a lease, with or without the watchdog time, is that of a disarmed node. */
+    public static boolean isEndless(Duration lease) {
+        return lease.compareTo(LEASE) >= 0;
+    }
+
+    /** Rule D4: the nodes that may run guests, and have not shown that they keep to the settings in force. */
+    public static List<String> awaited(ClusterState state) {
+        return state.settings().nodes().stream()
+                .map(state::node)
+                .filter(node ->
+                        node.mayRunWhatItNames() || !state.guestsOn(node.name()).isEmpty())
+                .filter(node -> node.settingsVersion() != state.settings().version()
+                        || node.isDisarmed() != state.settings().disarmed())
+                .map(NodeState::name)
+                .toList();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.holdfast.core.plan;
+
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.message.Snapshot;
+import java.time.Duration;
+
+/**
+ * What order, load and planned work have to know of a guest. Times are of the cluster's clock.
+ *
+ * @param usage when it was last measured; null if it never was (soft state)
+ * @param home the drained node to which it returns; null for none
+ * @param restsUntil the cluster does not move it by itself before then; null for any time
+ * @param waitsSince when its start began to wait for other guests; null if it does not
+ * @param parked it has not run since the whole cluster was stopped
+ * @param released a person allowed its next start while the cluster is disarmed
+ * @param silent it has failed its probe while the cluster was disarmed
+ */
+public record GuestPlan(
+        Usage usage,
+        String home,
+        Duration restsUntil,
+        Duration waitsSince,
+        boolean parked,
+        boolean released,
+        boolean silent)
+        implements Buildable<GuestPlan> {
+
+    public static final GuestPlan NONE = new GuestPlan(null, null, null, null, false, false, false);
+
+    /** How the reason begins for which a start waits for other guests. */
+    public static final String STARTS_AFTER = "it starts after ";
+
+    /** After a start on that node. */
+    public GuestPlan started(String node) {
+        return new GuestPlan(usage, node.equals(home) ? null : home, restsUntil, null, false, false, false);
+    }
+
+    /** Whether a snapshot is as good as the last one of the stopped volume: the stop of the cluster takes one for each target. */
+    public boolean isFinal(Snapshot snapshot, Snapshot last) {
+        return last != null
+                && (last.id().equals(snapshot.id())
+                        || parked && snapshot.epoch() == last.epoch() && snapshot.isAtLeast(last));
+    }
+}

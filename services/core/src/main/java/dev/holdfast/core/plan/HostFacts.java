@@ -1,0 +1,24 @@
+package dev.holdfast.core.plan;
+
+import dev.holdfast.core.builder.Buildable;
+import java.util.List;
+
+/**
+ * What a host has, and what its root allows in host.yaml.
+ *
+ * @param problem why that file is unusable, or the UPS does not answer; null for none
+ */
+public record HostFacts(
+        Usage capacity, boolean mayPowerOff, boolean mayReboot, List<String> mayRun, UpsStatus ups, String problem)
+        implements Buildable<HostFacts> {
+
+    /** Of {@link #mayRun}. */
+    public static final int MOST_COMMANDS = 16;
+
+    /** Of one command. */
+    public static final int LONGEST_COMMAND = 200;
+
+    public HostFacts {
+        mayRun = List.copyOf(mayRun);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.holdfast.core.plan;
+
+import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Sorted;
+import java.util.Map;
+import java.util.Optional;
+
+/** Planned work. Each part is null while there is none of it. */
+public record Plans(
+        Disarming disarming, ClusterStop stop, RollingReboot reboot, Balancing balancing, Map<String, HostState> hosts)
+        implements Buildable<Plans> {
+
+    public static final Plans NONE = new Plans(null, null, null, null, Map.of());
+
+    public Plans {
+        hosts = Sorted.map(hosts);
+    }
+
+    /** What the node has reported since it booted. */
+    public Optional<HostState> host(NodeState node) {
+        return Optional.ofNullable(hosts.get(node.name()))
+                .filter(host -> host.boot() == node.incarnation().boot());
+    }
+
+    public UpsStatus ups(NodeState node) {
+        return host(node).map(host -> host.facts().ups()).orElse(UpsStatus.NONE);
+    }
+
+    /** The work that excludes other work on whole nodes, in words that decisions store; null for none. */
+    public String underWay() {
+        if (disarming != null) {
+            return "the cluster is disarmed; run 'arm' first";
+        }
+        if (stop != null) {
+            return "the cluster is stopped; run 'cluster start' first";
+        }
+        return reboot == null ? null : "a rolling reboot is not finished; 'cluster reboot --cancel' ends it";
+    }
+}

@@ -1,0 +1,127 @@
+package dev.holdfast.node.host;
+
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.plan.RollingReboot;
+import dev.holdfast.host.file.AtomicFile;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out what planned work asks of this host: each order once, and only what host.yaml allows at that moment. */
+final class HostOrders {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostOrders.class);
+
+    /** So many looks must show an order. Others have read it by then too, and it is none of the past that is being read again. */
+    private static final int LOOKS = 3;
+
+    /**
+     * What came of an order of a rolling reboot.
+     *
+     * @param failure null if it succeeded
+     */
+    record Outcome(long order, String failure) {}
+
+    /** @param line null if it is not allowed */
+    private record Order(String id, long number, String line, boolean endsHost) {}
+
+    private final String node;
+    private final Incarnation incarnation;
+    private final Path begun;
+    private final Path output;
+    private String seen = "";
+    private int looks;
+    private volatile Outcome outcome = new Outcome(0, null);
+
+    HostOrders(String node, Incarnation incarnation, NodeFolder folder) {
+        this.node = node;
+        this.incarnation = incarnation;
+        this.begun = folder.run().resolve("last-host-order");
+        this.output = folder.logs().resolve("host.log");
+    }
+
+    Outcome outcome() {
+        return outcome;
+    }
+
+    /** Returns at once. */
+    void look(Plans plans, HostFile allowed) {
+        Order order = orderOf(plans, allowed);
+        looks = order != null && order.id().equals(seen) ? looks + 1 : 1;
+        seen = order == null ? "" : order.id();
+        if (looks == LOOKS) {
+            try {
+                begin(order);
+            } catch (IOException failed) {
+                end(order, failed.getMessage());
+            }
+        }
+    }
+
+    private Order orderOf(Plans plans, HostFile allowed) {
+        if (plans.stop() != null && plans.stop().switchesOff(node, incarnation)) {
+            return new Order("off " + plans.stop().since(), 0, allowed.poweroff(), true);
+        }
+        RollingReboot reboot = plans.reboot();
+        if (reboot == null || !reboot.node().equals(node) || reboot.boot() != incarnation.boot()) {
+            return null;
+        }
+        return switch (reboot.stage()) {
+            case UPDATING ->
+                new Order(
+                        "run " + reboot.order(),
+                        reboot.order(),
+                        allowed.run().contains(reboot.run()) ? reboot.run() : null,
+                        false);
+            case REBOOTING -> new Order("reboot " + reboot.order(), reboot.order(), allowed.reboot(), true);
+            case WAITING, DRAINING, UPDATED, HALTED -> null;
+        };
+    }
+
+    /** Nothing here ever ends the command: half an update is worse than a late one. */
+    private void begin(Order order) throws IOException {
+        if (Files.exists(begun) && Files.readString(begun).equals(order.id())) {
+            end(order, order.endsHost() ? null : "the node was restarted while the command ran; see its logs/host.log");
+            return;
+        }
+        AtomicFile.replace(begun, order.id());
+        if (order.line() == null) {
+            throw new IOException("host.yaml does not allow it");
+        }
+        LOG.info("This host runs: {}", order.line());
+        List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", "umask 022; " + order.line()));
+        if (!order.endsHost() && Files.readString(Path.of("/proc/self/cgroup")).contains("/holdfast@")) {
+            // An update may restart this unit, and systemd then kills all that is in it.
+            words.addAll(0, List.of("systemd-run", "--scope", "--quiet"));
+        }
+        new ProcessBuilder(words)
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        order.endsHost()
+                                ? ProcessBuilder.Redirect.appendTo(output.toFile())
+                                : ProcessBuilder.Redirect.to(output.toFile()))
+                .start()
+                .onExit()
+                .thenAccept(ended -> end(
+                        order,
+                        ended.exitValue() == 0
+                                ? null
+                                : "'" + order.line() + "' ended with " + ended.exitValue()
+                                        + "; see its logs/host.log"));
+    }
+
+    private void end(Order order, String failure) {
+        if (failure != null) {
+            LOG.warn("The order '{}' is not carried out: {}", order.id(), failure);
+        }
+        outcome = new Outcome(order.number(), failure);
+    }
+}

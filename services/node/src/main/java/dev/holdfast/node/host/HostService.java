@@ -1,0 +1,135 @@
+package dev.holdfast.node.host;
+
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.plan.HostFacts;
+import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.plan.Usage;
+import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.host.lookup.NodeMemory;
+import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.recovery.NodeFacts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports on this host whenever there is news, and follows planned work, for one incarnation and in a thread of its own. */
+public final class HostService implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
+    private static final Duration TURN = Duration.ofSeconds(1);
+    private static final int READS_EVERY = 5;
+    private static final int MEASURES_EVERY = 60;
+
+    private final NodeFacts node;
+    private final Path file;
+    private final Supplier<Plans> plans;
+    private final GuardClient guard;
+    private final TopicWriter<HostReport> topic;
+    private final HostOrders orders;
+    private final UsageMeter meter = new UsageMeter();
+    private final Usage capacity = new Usage(
+            1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
+    private final Thread thread;
+    private HostFile allowed = HostFile.NONE;
+    private UpsReading ups = UpsReading.NONE;
+    private String ofUps;
+    private String mistake;
+    private Map<String, Usage> usage = Map.of();
+    private long measuredAt;
+    private HostReport filed;
+
+    /** @param plans as the log shows them by now */
+    public HostService(
+            NodeFacts node,
+            NodeFolder folder,
+            Supplier<Plans> plans,
+            GuardClient guard,
+            TopicWriter<HostReport> topic) {
+        this.node = node;
+        this.file = folder.hostYaml();
+        this.plans = plans;
+        this.guard = guard;
+        this.topic = topic;
+        this.orders = new HostOrders(node.node(), node.incarnation(), folder);
+        this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
+    }
+
+    private void run() {
+        try {
+            // Once the log shows this incarnation, a report counts.
+            while (node.nodes().get().stream()
+                    .noneMatch(each -> each.name().equals(node.node()) && each.isActing(node.incarnation()))) {
+                Thread.sleep(TURN);
+            }
+            for (long turn = 0; ; turn++) {
+                turn(turn);
+                Thread.sleep(TURN);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void turn(long turn) throws InterruptedException {
+        try {
+            if (turn % READS_EVERY == 0) {
+                read();
+            }
+            orders.look(plans.get(), allowed);
+            if (turn % MEASURES_EVERY == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
+                usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
+                measuredAt = System.nanoTime();
+            }
+            report();
+        } catch (ExecutionException | TimeoutException | RuntimeException notNow) {
+            LOG.debug("The report on this host is not written yet: {}", notNow.toString());
+        }
+    }
+
+    /** A file with a mistake allows nothing, but the UPS that it named before is still watched. */
+    private void read() throws InterruptedException {
+        try {
+            allowed = HostFile.read(file);
+            ofUps = allowed.ups();
+            mistake = null;
+        } catch (IllegalArgumentException unusable) {
+            allowed = HostFile.NONE;
+            mistake = unusable.getMessage();
+        }
+        ups = ofUps == null ? UpsReading.NONE : UpsReading.ask(ofUps);
+    }
+
+    private void report() throws ExecutionException, InterruptedException, TimeoutException {
+        HostOrders.Outcome outcome = orders.outcome();
+        HostFacts facts = new HostFacts(
+                capacity,
+                allowed.poweroff() != null,
+                allowed.reboot() != null,
+                allowed.run(),
+                ups.status(),
+                mistake != null ? mistake : ups.problem());
+        HostReport report = new HostReport(
+                node.node(), node.incarnation(), facts, ups.runtime(), usage, outcome.order(), outcome.failure());
+        if (!report.equals(filed) && topic.carries(report)) {
+            // One that is not acknowledged may still arrive.
+            filed = null;
+            topic.send(node.node(), report).get(READS_EVERY, TimeUnit.SECONDS);
+            filed = report;
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

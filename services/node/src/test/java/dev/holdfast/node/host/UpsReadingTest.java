@@ -1,0 +1,28 @@
+package dev.holdfast.node.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.plan.UpsStatus;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpsReadingTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "OL CHRG LB, 30, ONLINE,",
+        "OB DISCHRG, 600.50, BATTERY, PT10M",
+        "OB, 0, BATTERY,",
+        "ALARM OB LB, 900, LOW,",
+        "FSD OL, 900, LOW,",
+        "OB LB CAL, 30, ONLINE,",
+        "WAIT, 30, SILENT,"
+    })
+    void onlyABatteryInUseCounts(String flags, String runtime, UpsStatus status, Duration left) {
+        assertThat(UpsReading.parse(
+                        "battery.runtime.low: 1\nbattery.runtime: " + runtime + "\nups.status: " + flags + "\n"))
+                .extracting("status", "runtime")
+                .containsExactly(status, left);
+    }
+}

@@ -1,0 +1,2 @@
+/** Planned work on the whole cluster. */
+package dev.holdfast.operations.plan;
