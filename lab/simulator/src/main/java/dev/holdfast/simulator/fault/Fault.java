@@ -133,4 +133,9 @@ public enum Fault {
                 .orElseThrow(() -> new IllegalArgumentException("no fault '" + id
                         + "'; use assumed, beyond, or any of " + Arrays.stream(values()).map(Fault::id).toList()));
     }
+
+    /** Those of {@link #assumed} under which all guests are plain programs, without order, rules or planned work. */
+    public static List<Fault> assumedForPlainGuests() {
+        return assumed().stream().filter(fault -> !List.of(MIGRATION, DISARM, PLANNED_WORK).contains(fault)).toList();
+    }
 }

@@ -42,8 +42,11 @@ public final class ColdStartInTime extends Invariant {
     private boolean canReturn(ClusterState state, GuestState guest, String writer) {
         boolean hasReplica = guest.replicas().keySet().stream()
                 .anyMatch(node -> !node.equals(writer) && state.isNode(node) && state.node(node).takesGuests());
-        return guest.isWanted() && guest.move() == null && !guest.lossAccepted() && state.node(writer).takesGuests()
-                && (!writer.equals(absent) || hasReplica && guest.spec().maxDataLoss() == null);
+        // Order and rules may keep it waiting, or move it.
+        boolean isFree = guest.spec().namedGuests().isEmpty() && state.guestsNaming(guest.name()).isEmpty() && state.plans().underWay() == null;
+        return isFree && guest.openMigration().isEmpty() && guest.isWanted()
+                && guest.move() == null && !guest.lossAccepted() && state.node(writer).takesGuests()
+                && (!writer.equals(absent) || hasReplica && guest.spec().lossLimit() == null);
     }
 
     /** @param elapsed since the log takes records again */

@@ -63,9 +63,14 @@ public final class SimulatedJournal implements Onlooker {
 
     /** The journal of the run with that seed: three nodes, and whatever may happen to them. */
     public static List<byte[]> ofSeed(long seed, Codecs codecs, CheckpointPlan checkpoints) {
+        return ofSeed(seed, Fault.assumedForPlainGuests(), codecs, checkpoints);
+    }
+
+    /** The same with those faults. */
+    public static List<byte[]> ofSeed(long seed, List<Fault> faults, Codecs codecs, CheckpointPlan checkpoints) {
         List<byte[]> values = new ArrayList<>();
         Simulation.run(
-                new Simulation.Order(seed, NODES, Fault.assumed(), Parts.REAL, Set.of()), Story.untold(),
+                new Simulation.Order(seed, NODES, faults, Parts.REAL, Set.of()), Story.untold(),
                 new SimulatedJournal(codecs, checkpoints, values::add));
         return values;
     }

@@ -85,7 +85,7 @@ class ProtocolPageTest {
 
     private Set<Path> testSources() throws IOException {
         Set<Path> sources = new TreeSet<>();
-        for (String folder : new String[] {"services", "e2e-tests"}) {
+        for (String folder : new String[] {"services", "lab", "e2e-tests"}) {
             try (Stream<Path> files = Files.find(root.resolve(folder), 20, (path, attributes) ->
                     path.toString().contains("/src/test/java/") && path.toString().endsWith(".java"))) {
                 files.forEach(sources::add);

@@ -40,8 +40,9 @@ class AlertsUnderFaultsTest {
         for (long seed = 1; seed <= Budget.seeds(12, 2_000); seed++) {
             WithAlerts second = new WithAlerts();
 
+            // Decisions about mirrors and planned work hold numbers of decisions, which alerts shift.
             Simulation.Result result = Simulation.run(
-                    new Simulation.Order(seed, 3, Fault.assumed(), Parts.REAL, Set.of()), Story.untold(), second);
+                    new Simulation.Order(seed, 3, Fault.assumedForPlainGuests(), Parts.REAL, Set.of()), Story.untold(), second);
 
             assertThat(result.violation()).as("seed %d", seed).isNull();
             assertThat(second.with).as("seed %d", seed).isEqualTo(second.without);

@@ -17,6 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CampaignTest {
 
+    @Test
+    void aLogThatIsReadAgainDoesNotDisarmANodeAgain() {
+        Told told = new Told();
+
+        Campaign.run(new Campaign.Plan(1162, 1, 3, Fault.assumed()), told);
+
+        assertThat(told.violations).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"3, 120, 20000", "4, 40, 5000", "5, 40, 5000"})
     void whatIsToleratedNeverEndsInAViolation(int nodes, long inEveryBuild, long inALongOne) {

@@ -60,6 +60,7 @@ public final class MirrorChoice {
         return guest.spec().replication().isSynchronous()
                 && !guest.replication().isPaused()
                 && guest.spec().allows(node.name())
+                && node.incarnation() != null
                 && node.isActing(node.incarnation())
                 && node.shutdown() == null
                 && node.poolTrouble() == null;

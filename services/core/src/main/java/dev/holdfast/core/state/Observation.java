@@ -43,7 +43,10 @@ public final class Observation {
 
     /** A beat of the current incarnation that cannot be accepted is a beat all the same: it voids all testimony. */
     public static ClusterState signOfLife(ClusterState state, Heartbeat beat, long offset) {
-        return state.withNode(state.node(beat.node()).heardFrom(offset, beat.leaseAndWd()));
+        NodeState node = state.node(beat.node());
+        // Rule D3, for a log that is read again.
+        boolean isGivenUp = Disarming.isEndless(beat.lease()) && beat.settingsVersion() < node.settingsVersion();
+        return state.withNode(node.heardFrom(offset, isGivenUp ? Duration.ZERO : beat.leaseAndWd()));
     }
 
     /** One more sign that the log is in doubt: the wait of a frozen cluster begins anew. */

@@ -49,7 +49,7 @@ class QemuCommandTest {
                 + "-qmp unix:/run/vm/qmp,server=on,wait=off -qmp unix:/run/vm/qmp2,server=on,wait=off "
                 + "-serial unix:/run/vm/serial,server=on,wait=off -display none -vga std -vnc unix:/run/vm/vnc "
                 + "-device qemu-xhci -device usb-tablet -qmp unix:/run/vm/qmp3,server=on,wait=off "
-                + "-set drive.disk0.file.locking=on");
+                + "-qmp unix:/run/vm/qmp4,server=on,wait=off -set drive.disk0.file.locking=on -set drive.disk0.node-name=raw-disk0");
     }
 
     @Test
