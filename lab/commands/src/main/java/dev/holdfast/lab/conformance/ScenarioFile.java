@@ -122,6 +122,8 @@ final class ScenarioFile {
         if (initial.contradictsItself()) {
             foreign.add("it tests two records of a guest's node that disagree, and Holdfast keeps only one");
         }
+        document.list("rules").stream().map(rule -> rule.text("type")).filter(type -> !type.matches("(node|resource)-affinity"))
+                .forEach(type -> foreign.add("Holdfast has no rule like " + type));
         if (!document.list("legacy_groups").isEmpty()) {
             foreign.add("Holdfast has no node groups");
         }

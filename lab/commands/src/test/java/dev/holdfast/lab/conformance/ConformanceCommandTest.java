@@ -62,7 +62,7 @@ class ConformanceCommandTest {
     @Test
     void aRuleThatIsNotKnownIsNotSupported() throws IOException {
         given(SCENARIO.replace("EXPECTED", "n3")
-                .replace("\"rules\": []", "\"rules\": [{\"id\": \"r\", \"type\": \"resource-affinity\"}]"));
+                .replace("\"rules\": []", "\"rules\": [{\"id\": \"r\", \"type\": \"rack-affinity\"}]"));
 
         assertThat(run(folder)).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("\"outcome\":\"notSupported\"", "\"notSupported\":1");

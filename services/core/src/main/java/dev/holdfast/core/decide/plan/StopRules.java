@@ -148,6 +148,7 @@ final class StopRules {
                 state,
                 node -> hasOne
                         && node.isLive()
+                        && node.poolTrouble() == null
                         && !guest.liveCopies().contains(node.name())
                         && guest.spec().replication().isTarget(node.name())
                         && !holdsLast(guest, node.name()));
