@@ -42,7 +42,9 @@ class AlertsUnderFaultsTest {
 
             // Decisions about mirrors and planned work hold numbers of decisions, which alerts shift.
             Simulation.Result result = Simulation.run(
-                    new Simulation.Order(seed, 3, Fault.assumedForPlainGuests(), Parts.REAL, Set.of()), Story.untold(), second);
+                    new Simulation.Order(seed, 3, Fault.assumedForPlainGuests(), Parts.REAL, Set.of()),
+                    Story.untold(),
+                    second);
 
             assertThat(result.violation()).as("seed %d", seed).isNull();
             assertThat(second.with).as("seed %d", seed).isEqualTo(second.without);

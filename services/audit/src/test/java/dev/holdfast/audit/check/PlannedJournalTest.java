@@ -17,8 +17,11 @@ class PlannedJournalTest {
     @ParameterizedTest
     @ValueSource(longs = {3, 7, 11, 15, 19, 23})
     void aJournalOfMigrationsAndPlannedWorkPassesTheAudit(long seed) {
-        List<byte[]> journal = SimulatedJournal.ofSeed(seed, List.of(Fault.MIGRATION, Fault.DISARM, Fault.PLANNED_WORK, Fault.POWER_LOSS),
-                Recorded.CODECS, new CheckpointPlan(200, Duration.ofHours(1)));
+        List<byte[]> journal = SimulatedJournal.ofSeed(
+                seed,
+                List.of(Fault.MIGRATION, Fault.DISARM, Fault.PLANNED_WORK, Fault.POWER_LOSS),
+                Recorded.CODECS,
+                new CheckpointPlan(200, Duration.ofHours(1)));
 
         assertThat(Recorded.audit(journal, Bounds.UNKNOWN)).matches(AuditResult::isOk);
     }
