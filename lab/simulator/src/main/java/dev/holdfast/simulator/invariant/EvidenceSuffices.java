@@ -31,7 +31,7 @@ public final class EvidenceSuffices extends Invariant {
     private record Life(String node, Incarnation incarnation) {}
 
     /** A beat on the log, by the world's clock. */
-    private record Appended(long offset, long sent, long at) {
+    private record Appended(long offset, long sent, long at, long silence) {
 
         /** Offsets alone do not tell: those of a log that was cut are given again. */
         boolean isBefore(long inputOffset, long inputAt) {
@@ -71,13 +71,13 @@ public final class EvidenceSuffices extends Invariant {
     @Override
     public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
         Beats beats = lives.computeIfAbsent(new Life(beat.node(), beat.incarnation()), life -> new Beats());
-        beats.all.addLast(new Appended(offset, sentNanos, nowNanos));
-        while (beats.all.getFirst().at() < nowNanos - KEPT_NANOS) {
-            beats.all.removeFirst();
-        }
         Duration named = beat.leaseAndWd();
         // Rule D3. LeaseIsUnbroken sees to it that the node has given the long lease up.
         beats.silence = named.compareTo(beats.silence) > 0 || Disarming.isEndless(beats.silence) ? named : beats.silence;
+        beats.all.addLast(new Appended(offset, sentNanos, nowNanos, beats.silence.toNanos()));
+        while (beats.all.getFirst().at() < nowNanos - KEPT_NANOS) {
+            beats.all.removeFirst();
+        }
     }
 
     @Override
@@ -149,22 +149,25 @@ public final class EvidenceSuffices extends Invariant {
     private void checkSilence(Decision decision, NodeEvent.NodeFenced event, ClusterState state, long inputNanos) {
         Beats beats = lives.get(new Life(event.node(), event.incarnation()));
         require(beats != null, event.summary() + ", of which no beat is known");
+        // A beat behind the deciding record is acknowledged after the end of its lease, and renews nothing.
+        Duration silence = beats.all.stream().filter(beat -> beat.isBefore(decision.cause().input().offset(), inputNanos))
+                .reduce((_, later) -> later).map(beat -> Duration.ofNanos(beat.silence())).orElse(beats.silence);
         Set<String> witnesses = new HashSet<>();
         for (Evidence evidence : decision.cause().evidence()) {
             boolean counts = state.isVoter(evidence.witness())
                     && !evidence.witness().equals(event.node())
                     && !fenced.contains(new Life(evidence.witness(), evidence.incarnation()))
-                    && evidence.proven().compareTo(beats.silence) >= 0;
+                    && evidence.proven().compareTo(silence) >= 0;
             if (counts) {
                 witnesses.add(evidence.witness());
             }
         }
         require(witnesses.size() >= WITNESSES, event.summary() + ": only " + witnesses + " prove "
-                + beats.silence.toMillis() + " ms, which its own beats name");
+                + silence.toMillis() + " ms, which its own beats name");
         long sent = beats.last(Appended::sent, decision, inputNanos);
         // As the slowest clock shows it that the silent node may have.
         Duration silent = Duration.ofNanos((long) ((inputNanos - sent) * (1 - rho.getAsDouble())));
-        require(silent.compareTo(beats.silence) >= 0, event.summary() + ", but it sent a beat "
-                + silent.toMillis() + " ms before, which is worth " + beats.silence.toMillis() + " ms");
+        require(silent.compareTo(silence) >= 0, event.summary() + ", but it sent a beat "
+                + silent.toMillis() + " ms before, which is worth " + silence.toMillis() + " ms");
     }
 }

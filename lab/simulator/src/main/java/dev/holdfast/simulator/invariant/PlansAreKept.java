@@ -71,7 +71,7 @@ public final class PlansAreKept extends Invariant {
         }
     }
 
-    /** A planned move may lead a group away, and a group may be split already. */
+    /** A move, or a guest that failed beside its partners, may lead a group away, and a group may be split already. */
     private void placed(GuestState guest, String node, ClusterState after) {
         Set<String> partners = new HashSet<>();
         for (GuestState other : after.guests().values()) {
@@ -88,7 +88,7 @@ public final class PlansAreKept extends Invariant {
         boolean hasCompany = after.guests().values().stream()
                 .anyMatch(other -> other != guest && (other.mayRunOn(node) || node.equals(other.destination())));
         require(
-                guest.move() != null || partners.isEmpty() || hasCompany,
+                guest.move() != null || guest.attempts().tried().containsAll(partners) || hasCompany,
                 guest.name() + " comes to " + node + ", and its partners run on " + partners);
     }
 

@@ -317,9 +317,11 @@ final class Strikes {
         });
     }
 
+    /** By a beat that was decided upon: one that is unread can still be lost, and then nobody knows more than the disk. */
     private boolean logKnowsLaterBoot(Machine machine, Disk image) {
         KnownBeat newest = world.log.newestBeat(machine.name);
-        return image.incarnation == null || newest != null && newest.incarnation().isNewerThan(image.incarnation.incarnation());
+        return image.incarnation == null || newest != null && newest.incarnation().isNewerThan(image.incarnation.incarnation())
+                && newest.incarnation().equals(world.committed().node(machine.name).incarnation());
     }
 
     private void reportOff(Planned planned, Machine machine) {

@@ -126,6 +126,7 @@ final class GuestFold {
                     edit.finalSnapshot = null;
                     edit.waiting = null;
                 }
+                return state.withEpoch(e.epoch());
             }
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());

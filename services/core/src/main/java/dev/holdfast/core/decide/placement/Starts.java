@@ -215,8 +215,11 @@ public final class Starts {
                     : guest.handFailures() + " attempts to send the last increment failed"));
             return true;
         }
+        // A promotion that came to nothing has raised the target's floor, and a rule may leave the guest no other node.
+        boolean needsNewEpoch = guest.handFailures() > 0 && guest.liveCopies().contains(target)
+                && !(guest.spec().namedGuests().isEmpty() && turn.state().guestsNaming(guest.name()).isEmpty());
         turn.decide(Rule.PLACEMENT, new GuestEvent.ReplicateFinal(
-                guest.name(), newestEpochOn(writer, guest), writer.name(), writer.incarnation(), target,
+                guest.name(), needsNewEpoch ? turn.state().epochs() + 1 : newestEpochOn(writer, guest), writer.name(), writer.incarnation(), target,
                 turn.state().node(target).incarnation()));
         return true;
     }
