@@ -85,9 +85,15 @@ class PlannedWorkIT {
 
     @Test
     @Tag("release")
-    void twoMinutesWithoutCablesARollingRebootAndTheLossOfEachNode() throws Exception {
-        allow("run: [date, exit 3]");
+    void noGuestEndsInTwoMinutesWithoutCables() {
         pullCables(PATIENCE);
+    }
+
+    @Test
+    @Tag("release")
+    void rulesHoldInARollingRebootAndAtTheLossOfEachNode() throws Exception {
+        allow("run: [date, exit 3]");
+        cluster.await("all hosts allow it", PATIENCE, () -> cluster.state().orElseThrow().plans().hosts().values().stream().filter(host -> host.facts().mayReboot()).count() == 3);
         assertThat(cluster.holdfast(0, "balance", "--dry-run")).contains("Balancing is off", "c: load");
         assertThat(cluster.holdfast(1, "cluster", "reboot", "--run", "exit 3"))
                 .contains("halted: on a, 'exit 3' ended with 3");
@@ -98,6 +104,8 @@ class PlannedWorkIT {
         for (String node : NODES) {
             cluster.await(node + " reboots", PATIENCE, () -> Files.exists(mark(node)));
             cluster.processes().stopNode(node, PATIENCE);
+            // So that its next start is a boot.
+            cluster.kill(node);
             cluster.start(node);
         }
         assertThat(cluster.holdfast(0, "cluster", "reboot", "--run", "date")).contains("all hosts are rebooted");

@@ -16,16 +16,17 @@ import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.ClusterAccess;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpRequest;
+import io.micronaut.http.server.netty.NettyHttpRequest;
+import io.micronaut.websocket.CloseReason;
 import io.micronaut.websocket.WebSocketSession;
 import io.micronaut.websocket.annotation.OnMessage;
 import io.micronaut.websocket.annotation.OnOpen;
 import io.micronaut.websocket.annotation.ServerWebSocket;
-import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +39,11 @@ import java.util.stream.Stream;
 final class ViewerSocket {
 
     private static final String KEYS = "keys";
+    private static final String LOOP = "loop";
     private static final int MOST_VIEWERS = 32;
     private static final int MOST_WAITING = 256;
     private static final int ENDED = 4000;
     private static final int LONGEST_REASON = 120;
-    private static final int CLOSES_WITHIN_SECONDS = 2;
 
     /** What a browser has sent, and the machine has not got yet. */
     private record Keys(BlockingQueue<byte[]> waiting) {}
@@ -60,6 +61,7 @@ final class ViewerSocket {
     void open(WebSocketSession session, HttpRequest<?> http) {
         Keys keys = new Keys(new LinkedBlockingQueue<>(MOST_WAITING));
         session.put(KEYS, keys);
+        session.put(LOOP, ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
         Request request = http.getAttribute(Request.ATTRIBUTE, Request.class).orElseThrow();
         Call call = http.getAttribute(Call.ATTRIBUTE, Call.class).orElseThrow();
         if (!viewers.tryAcquire()) {
@@ -145,16 +147,12 @@ final class ViewerSocket {
     }
 
     /**
-     * A reason may have 123 bytes (RFC 6455). The session's own close does not wait for the browser's answer, and Chromium then
-     * loses the reason now and then.
+     * A reason may have 123 bytes (RFC 6455). Closed from another thread, the session can still read the browser's answer and
+     * answer that again. Chromium then drops the reason.
      */
     private static void end(WebSocketSession session, String reason) {
         String plain = reason.replaceAll("[^ -~]", "?");
-        CompletableFuture.delayedExecutor(CLOSES_WITHIN_SECONDS, TimeUnit.SECONDS)
-                .execute(session::close);
-        if (session.isOpen()) {
-            session.sendAsync(
-                    new CloseWebSocketFrame(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON))));
-        }
+        CloseReason close = new CloseReason(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON)));
+        session.get(LOOP, Executor.class).orElseThrow().execute(() -> session.close(close));
     }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.DeadLetter;
 import dev.holdfast.encoding.StateKey;
@@ -52,11 +53,12 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
     /**
      * The present view is renewed by decisions and by reports, as of a replica; beats alone do not change it, or it
      * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, one at
-     * which an open trouble goes or comes back, and one that changes what is known of a node's power.
+     * which an open trouble goes or comes back, and one that changes what is known of a node's power or of its disarming.
      */
     private static List<Outgoing> view(Step step) {
         if (step.turn().decisions().isEmpty() && step.reading().input().heartbeatLog()
-                && !changesInterfaces(step) && !changesFencing(step) && gone(step.before()).equals(gone(step.turn().state()))) {
+                && !changesInterfaces(step) && !changesFencing(step) && !changesDisarming(step)
+                && gone(step.before()).equals(gone(step.turn().state()))) {
             return List.of();
         }
         List<Outgoing> changed = new ArrayList<>();
@@ -73,6 +75,10 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
     private static boolean changesInterfaces(Step step) {
         return step.reading().input().body() instanceof Heartbeat beat
                 && !step.before().node(beat.node()).interfaces().equals(step.turn().state().node(beat.node()).interfaces());
+    }
+
+    private static boolean changesDisarming(Step step) {
+        return step.before().plans().disarming() != null && !Disarming.awaited(step.before()).equals(Disarming.awaited(step.turn().state()));
     }
 
     private static boolean changesFencing(Step step) {

@@ -90,6 +90,7 @@ public final class Affinity {
                 && (guest.attempts().relocations() > 0
                         || guest.attempts().usedUp(guest.spec().restart()));
         boolean leaves = guest.lastWriter() != null
+                && guest.hasNewestVolumeOn(guest.lastWriter().node())
                 && state.node(guest.lastWriter().node()).isLive();
         if (leader != null && place(leader).equals(node)) {
             return null;
