@@ -36,7 +36,7 @@ public final class PlansAreKept extends Invariant {
             case GuestEvent.PromoteReplica promote
             when before.guests().get(promote.guest()).phase() instanceof GuestPhase.Handing -> {}
             case GuestEvent.PromoteReplica promote ->
-                placed(after.guests().get(promote.guest()), promote.node(), after);
+                placed(after.guests().get(promote.guest()), promote.node(), before, after);
             case GuestEvent.StopGuest stop ->
                 require(
                         !stop.failing()
@@ -67,12 +67,12 @@ public final class PlansAreKept extends Invariant {
                     start.summary() + " before " + name + " answers");
         }
         if (before.guests().get(start.guest()).destination() == null) {
-            placed(guest, start.node(), after);
+            placed(guest, start.node(), before, after);
         }
     }
 
     /** A move, or a guest that failed beside its partners, may lead a group away, and a group may be split already. */
-    private void placed(GuestState guest, String node, ClusterState after) {
+    private void placed(GuestState guest, String node, ClusterState before, ClusterState after) {
         Set<String> partners = new HashSet<>();
         for (GuestState other : after.guests().values()) {
             require(
@@ -85,8 +85,8 @@ public final class PlansAreKept extends Invariant {
                         .forEach(partners::add);
             }
         }
-        boolean hasCompany = after.guests().values().stream()
-                .anyMatch(other -> other != guest && (other.mayRunOn(node) || node.equals(other.destination())));
+        boolean hasCompany = Stream.of(before, after).flatMap(state -> state.guests().values().stream())
+                .anyMatch(other -> !other.name().equals(guest.name()) && (other.mayRunOn(node) || node.equals(other.destination())));
         require(
                 guest.move() != null || guest.attempts().tried().containsAll(partners) || hasCompany,
                 guest.name() + " comes to " + node + ", and its partners run on " + partners);

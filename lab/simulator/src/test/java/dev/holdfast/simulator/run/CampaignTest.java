@@ -14,14 +14,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CampaignTest {
 
-    @Test
-    void aLogThatIsReadAgainDoesNotDisarmANodeAgain() {
+    /** A log that is read again after disarming, a stop beside a full pool, a replaced node of a group, and a late cut of a stopped node. */
+    @ParameterizedTest
+    @ValueSource(longs = {1162, 1762, 8771, 9516})
+    void rareCoincidencesEndWell(long seed) {
         Told told = new Told();
 
-        Campaign.run(new Campaign.Plan(1162, 1, 3, Fault.assumed()), told);
+        Campaign.run(new Campaign.Plan(seed, 1, 3, Fault.assumed()), told);
 
         assertThat(told.violations).isEmpty();
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.fencing;
 
+import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.FenceEvent;
@@ -14,6 +15,7 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.FenceObservation;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
@@ -112,6 +114,8 @@ final class PowerOnRules {
                 && !state.settings().fencing().powerOnAfter().isZero();
         if (owed) {
             want(turn, node, "order " + off.orders().getLast().number() + " may have left an outlet off");
+        } else if (node.liveness() == Liveness.STOPPED && off.leftOff() == null && Rules.areCurrent(state)) {
+            turn.decide(Rule.POWER_FENCING, new FenceEvent.PowerLeftOff(node.name(), "it was stopped in order; if it has no power, run 'holdfast fence on " + node.name() + "'"));
         } else if ((node.isLive() || off.leftOff() == null)
                 && PowerRules.passed(state, off.quietAt(), Silence.untilFenced(state, node))) {
             turn.observe(next -> FenceObservation.cutForgotten(next, node.name()));
