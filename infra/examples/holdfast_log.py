@@ -26,6 +26,7 @@ from confluent_kafka import Consumer, KafkaException, OFFSET_BEGINNING, Producer
 # Ids with this bit are derived from the schema's content; no registry counts that far.
 DERIVED = 1 << 30
 PATIENCE_S = 30
+LEADER_CHANGES = ("NOT_LEADER_FOR_PARTITION", "LEADER_NOT_AVAILABLE", "OFFSET_NOT_AVAILABLE")
 
 
 class Record(NamedTuple):
@@ -55,11 +56,18 @@ class Log:
 
     def end(self, topic):
         """The offset that the next record of the topic gets."""
-        consumer = self._consumer()
-        try:
-            return consumer.get_watermark_offsets(TopicPartition(topic, 0), timeout=PATIENCE_S)[1]
-        finally:
-            consumer.close()
+        last = time.monotonic() + PATIENCE_S
+        while True:
+            consumer = self._consumer()
+            try:
+                return consumer.get_watermark_offsets(TopicPartition(topic, 0), timeout=PATIENCE_S)[1]
+            except KafkaException as failed:
+                # The cluster moves its leaders, and librdkafka does not follow them for this call.
+                if failed.args[0].name() not in LEADER_CHANGES or time.monotonic() > last:
+                    raise
+                time.sleep(0.2)
+            finally:
+                consumer.close()
 
     def read(self, topic, offset=OFFSET_BEGINNING, to_end=False, within=None):
         """Records as they come, of committed transactions only; up to the end the topic has now, or for so many seconds."""

@@ -16,6 +16,7 @@ import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.node.ShutdownPolicy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -182,6 +183,15 @@ class MirrorRulesTest {
         cluster.ask(new OperatorCommand.TakeSnapshot("db", "late", false));
 
         assertThat(cluster.db().snapshots()).extracting("name").containsExactly("early");
+    }
+
+    @Test
+    void aMachineThatHasToLeaveIsNotRestartedByACancel() {
+        Runner target = prepare(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.MIGRATE, false));
+        cluster.ask(new OperatorCommand.CancelMove("db"));
+
+        assertThat(cluster.db().runners()).containsExactly(first, target);
+        assertThat(cluster.db().migration().failure()).isNull();
     }
 
     private Runner prepare(OperatorCommand.Request request) {
