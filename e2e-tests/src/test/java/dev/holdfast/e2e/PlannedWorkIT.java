@@ -93,7 +93,13 @@ class PlannedWorkIT {
     @Tag("release")
     void rulesHoldInARollingRebootAndAtTheLossOfEachNode() throws Exception {
         allow("run: [date, exit 3]");
-        cluster.await("all hosts allow it", PATIENCE, () -> cluster.state().orElseThrow().plans().hosts().values().stream().filter(host -> host.facts().mayReboot()).count() == 3);
+        cluster.await(
+                "all hosts allow it",
+                PATIENCE,
+                () -> cluster.state().orElseThrow().plans().hosts().values().stream()
+                                .filter(host -> host.facts().mayReboot())
+                                .count()
+                        == 3);
         assertThat(cluster.holdfast(0, "balance", "--dry-run")).contains("Balancing is off", "c: load");
         assertThat(cluster.holdfast(1, "cluster", "reboot", "--run", "exit 3"))
                 .contains("halted: on a, 'exit 3' ended with 3");

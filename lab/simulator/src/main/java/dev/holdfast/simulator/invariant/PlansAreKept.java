@@ -85,8 +85,10 @@ public final class PlansAreKept extends Invariant {
                         .forEach(partners::add);
             }
         }
-        boolean hasCompany = Stream.of(before, after).flatMap(state -> state.guests().values().stream())
-                .anyMatch(other -> !other.name().equals(guest.name()) && (other.mayRunOn(node) || node.equals(other.destination())));
+        boolean hasCompany = Stream.of(before, after)
+                .flatMap(state -> state.guests().values().stream())
+                .anyMatch(other -> !other.name().equals(guest.name())
+                        && (other.mayRunOn(node) || node.equals(other.destination())));
         require(
                 guest.move() != null || guest.attempts().tried().containsAll(partners) || hasCompany,
                 guest.name() + " comes to " + node + ", and its partners run on " + partners);

@@ -61,7 +61,8 @@ final class ViewerSocket {
     void open(WebSocketSession session, HttpRequest<?> http) {
         Keys keys = new Keys(new LinkedBlockingQueue<>(MOST_WAITING));
         session.put(KEYS, keys);
-        session.put(LOOP, ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
+        session.put(
+                LOOP, ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
         Request request = http.getAttribute(Request.ATTRIBUTE, Request.class).orElseThrow();
         Call call = http.getAttribute(Call.ATTRIBUTE, Call.class).orElseThrow();
         if (!viewers.tryAcquire()) {

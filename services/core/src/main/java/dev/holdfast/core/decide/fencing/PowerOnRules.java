@@ -115,7 +115,12 @@ final class PowerOnRules {
         if (owed) {
             want(turn, node, "order " + off.orders().getLast().number() + " may have left an outlet off");
         } else if (node.liveness() == Liveness.STOPPED && off.leftOff() == null && Rules.areCurrent(state)) {
-            turn.decide(Rule.POWER_FENCING, new FenceEvent.PowerLeftOff(node.name(), "it was stopped in order; if it has no power, run 'holdfast fence on " + node.name() + "'"));
+            turn.decide(
+                    Rule.POWER_FENCING,
+                    new FenceEvent.PowerLeftOff(
+                            node.name(),
+                            "it was stopped in order; if it has no power, run 'holdfast fence on " + node.name()
+                                    + "'"));
         } else if ((node.isLive() || off.leftOff() == null)
                 && PowerRules.passed(state, off.quietAt(), Silence.untilFenced(state, node))) {
             turn.observe(next -> FenceObservation.cutForgotten(next, node.name()));
