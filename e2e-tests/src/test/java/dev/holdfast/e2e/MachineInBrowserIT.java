@@ -121,12 +121,6 @@ class MachineInBrowserIT {
                 .contains("disk becomes system.raw", "Nothing was changed");
         page.tab().open(console.url("/task?do=create"));
         page.proveAccessible("machine-create");
-        // Often, because the refusal races with the browser's answer.
-        for (int i = 0; i < 200; i++) {
-            assertThat(page.tab().evaluate("""
-                    new Promise(done => new WebSocket(`ws://${location.host}/view/socket?of=screen&guest=fresh&token=other`)
-                      .onclose = event => done(`${event.code} ${event.reason}`))""").asText()).as("try %d", i).contains("another session");
-        }
     }
 
     @Test

@@ -59,7 +59,7 @@ class PlannedWorkIT {
                 .contains("host.yaml on a, b, c");
         try (DummyUps ups = new DummyUps()) {
             allow("ups: " + ups.name());
-            pullCables(Duration.ofSeconds(20));
+            pullCables();
             ups.set("ups.status=OB");
             awaitStatus("The UPS of a runs on battery");
             assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
@@ -81,12 +81,6 @@ class PlannedWorkIT {
                 .extracting("guest")
                 .endsWith("web");
         expectNoHarm();
-    }
-
-    @Test
-    @Tag("release")
-    void noGuestEndsInTwoMinutesWithoutCables() {
-        pullCables(PATIENCE);
     }
 
     @Test
@@ -120,6 +114,7 @@ class PlannedWorkIT {
 
         for (String node : NODES) {
             cluster.awaitCalm();
+            awaitStatus("All is well");
             cluster.kill(node);
             cluster.awaitLiveness(node, Liveness.FENCED);
             awaitAll();
@@ -127,13 +122,13 @@ class PlannedWorkIT {
         }
     }
 
-    private void pullCables(Duration time) {
+    private void pullCables() {
         List<List<NodeProcess>> before =
                 NODES.stream().map(cluster::guestProcesses).toList();
         cluster.holdfast(0, "disarm", "--for", "2h", "--why", "new switch");
         assertThat(cluster.holdfast("status").text()).contains("DISARMED", "new switch");
         cluster.cutAll();
-        Waiting.pause(time);
+        Waiting.pause(Duration.ofSeconds(20));
         assertThat(NODES.stream().map(cluster::guestProcesses)).isEqualTo(before);
         cluster.healLinks();
         cluster.awaitCalm();

@@ -103,6 +103,19 @@ class OwnedGuestTest {
     }
 
     @Test
+    void aMigrationLearnsThatItsSnapshotWillNeverArrive() throws Exception {
+        answer = new SnapshotSender.Sent.Failed("no route");
+        guest.replicateNow("command-1");
+        next(SnapshotTaken.class);
+        ReplicationFailed failed = next(ReplicationFailed.class);
+        assertThat(guest.isDropped("b", failed.snapshot())).as("it is tried again").isFalse();
+
+        guest.replicateTo(List.of("c"));
+
+        assertThat(guest.isDropped("b", failed.snapshot())).isTrue();
+    }
+
+    @Test
     void aGuestThatIsHeldIsCopiedOnlyIfSomebodyAsks() throws Exception {
         guest.hold(true);
         now.updateAndGet(time -> time.plus(HOUR));

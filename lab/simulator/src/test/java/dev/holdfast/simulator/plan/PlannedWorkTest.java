@@ -154,6 +154,18 @@ class PlannedWorkTest extends PlannedCluster {
     }
 
     @Test
+    void aLowUpsSwitchesOffAStoppedClusterAndTheStopRemainsThePersons() {
+        ask(new OperatorCommand.StopCluster(false));
+        pass(10);
+        ups(UpsStatus.LOW, "a", "b", "c");
+        for (int step = 0; step < 200 && !run.state().plans().stop().byUps(); step++) {
+            run.runUntil(run.now().plusMillis(100));
+        }
+        assertThat(run.state().plans().stop()).extracting("byPerson", "powerOff").containsOnly(true);
+        assertThat(story()).isEqualTo("+db +web -web -db");
+    }
+
+    @Test
     void aRollingRebootBringsGuestsBackAndRunsOnlyWhatIsAllowed() {
         assertThat(ask(new OperatorCommand.RebootCluster("make install", false)))
                 .startsWith("refused: host.yaml on a, b, c");

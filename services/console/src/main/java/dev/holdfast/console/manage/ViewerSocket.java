@@ -39,14 +39,13 @@ import java.util.stream.Stream;
 final class ViewerSocket {
 
     private static final String KEYS = "keys";
-    private static final String LOOP = "loop";
     private static final int MOST_VIEWERS = 32;
     private static final int MOST_WAITING = 256;
     private static final int ENDED = 4000;
     private static final int LONGEST_REASON = 120;
 
-    /** What a browser has sent, and the machine has not got yet. */
-    private record Keys(BlockingQueue<byte[]> waiting) {}
+    /** What a browser has sent and the machine has not got yet, and the event loop that reads it. */
+    private record Keys(BlockingQueue<byte[]> waiting, Executor loop) {}
 
     private final Readings readings;
     private final Acts acts;
@@ -59,10 +58,8 @@ final class ViewerSocket {
 
     @OnOpen
     void open(WebSocketSession session, HttpRequest<?> http) {
-        Keys keys = new Keys(new LinkedBlockingQueue<>(MOST_WAITING));
+        Keys keys = new Keys(new LinkedBlockingQueue<>(MOST_WAITING), ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
         session.put(KEYS, keys);
-        session.put(
-                LOOP, ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
         Request request = http.getAttribute(Request.ATTRIBUTE, Request.class).orElseThrow();
         Call call = http.getAttribute(Call.ATTRIBUTE, Call.class).orElseThrow();
         if (!viewers.tryAcquire()) {
@@ -154,6 +151,6 @@ final class ViewerSocket {
     private static void end(WebSocketSession session, String reason) {
         String plain = reason.replaceAll("[^ -~]", "?");
         CloseReason close = new CloseReason(ENDED, plain.substring(0, Math.min(plain.length(), LONGEST_REASON)));
-        session.get(LOOP, Executor.class).orElseThrow().execute(() -> session.close(close));
+        session.get(KEYS, Keys.class).orElseThrow().loop().execute(() -> session.close(close));
     }
 }

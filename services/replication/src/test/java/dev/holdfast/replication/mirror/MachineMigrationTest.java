@@ -2,10 +2,12 @@ package dev.holdfast.replication.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -18,8 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +43,7 @@ class MachineMigrationTest {
     private Path folder;
 
     private final List<Process> started = new ArrayList<>();
+    private final Map<String, LocalMachine> machines = new HashMap<>();
 
     @AfterEach
     void end() {
@@ -67,6 +72,29 @@ class MachineMigrationTest {
             assertThat(Arrays.mismatch(memory(source), memory(target)))
                     .as("first byte that differs")
                     .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aLaterProcessResumesASourceThatStaysAndATargetThatHasArrived() throws Exception {
+        Assumptions.assumeTrue(QemuProgram.find().isPresent(), "infra/ci/prepare installs QEMU");
+        try (MonitorDialog source = start("a", false);
+                MonitorDialog target = start("b", true)) {
+            new MigrationMonitor(source).begin(MachineSockets.of(folder, "b").memory(), Long.MAX_VALUE);
+            assertThat(new MigrationMonitor(source).awaitEnd()).isEqualTo("postmigrate");
+            assertThat(new MigrationMonitor(target).awaitEnd()).isEqualTo("paused");
+
+            Arrival.finishFor(machines.get("b"));
+            assertThat(new MigrationMonitor(target).status()).as("before the hand-over").isEqualTo("paused");
+            Departure.stay(machines.get("a"));
+            assertThat(new MigrationMonitor(source).status()).isEqualTo("running");
+
+            Files.createFile(machines.get("b").sockets().arrived());
+            Arrival.finishFor(machines.get("b"));
+            assertThat(new MigrationMonitor(target).status()).isEqualTo("running");
+            target.ask("stop", "{}");
+            Arrival.finishFor(machines.get("b"));
+            assertThat(new MigrationMonitor(target).status()).as("paused by a person").isEqualTo("paused");
         }
     }
 
@@ -110,6 +138,8 @@ class MachineMigrationTest {
         while (started.getLast().isAlive() && Files.notExists(isTarget ? sockets.memory() : sockets.screen())) {
             Thread.sleep(10);
         }
-        return new MonitorDialog(sockets.mirror(), Duration.ofMinutes(1));
+        var order = new GuestEvent.StartGuest("busy", 1, node, new Incarnation(1, 1), false, spec);
+        machines.put(node, new LocalMachine(order, live, sockets, () -> "127.0.0.1", () -> true));
+        return new MonitorDialog(sockets.people(), Duration.ofMinutes(1));
     }
 }
